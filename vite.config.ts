@@ -36,7 +36,7 @@ const config: ViteUserConfig = {
     },
   },
   test: {
-    // Generous because tests bound work, not time, and must pass on a busy machine.
+    // Long timeouts, so that tests pass on a busy machine. Tests limit work done, not time.
     testTimeout: 180_000,
     hookTimeout: 180_000,
     // Use all cores: Vitest's default leaves one idle, which is half of a two-core machine.

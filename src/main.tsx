@@ -85,7 +85,7 @@ async function fetchTheRest(): Promise<void> {
 for (const touch of ['pointerdown', 'keydown']) {
   addEventListener(touch, () => void fetchTheRest(), { once: true });
 }
-/** Preload even without user input, once the guided intro stops at a prompt or another run has loaded. */
+/** Without user input, still preload once the guided intro waits for the user or another run has loaded. */
 const stopWatching = app.store.subscribe(({ openingStep, asked, slice, embedded }) => {
   const isPlaying = openingStep !== null && (asked === null || asked === 'next');
   // Do not preload when embedded in another site, where the visitor may never use the app.

@@ -1,7 +1,4 @@
-/**
- * Finds browsers for the tests and benchmark: CHROMIUM_PATH or FIREFOX_PATH first, then the usual names on PATH;
- * WebKit from Debian's packages. The test tools never download a browser themselves.
- */
+/** Finds installed browsers: by CHROMIUM_PATH or FIREFOX_PATH, then on PATH; WebKit in Debian's locations. */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 
 type Property<Values extends [unknown, ...unknown[]]> = Parameters<typeof fc.property<Values>>;
 
-/** Asserts a property of generated values. A leading number replaces fast-check's 100 runs. */
+/** Asserts a property of generated values. An optional first argument sets the run count (default 100). */
 export function forAll<Values extends [unknown, ...unknown[]]>(...property: Property<Values>): void;
 export function forAll<Values extends [unknown, ...unknown[]]>(
   runs: number,

@@ -1,7 +1,4 @@
-/**
- * Runs `npm test`. `--prove` runs the statistical and fuzz tests at full size, and `--part NAME` one part of that.
- * Each check or test counts as one. The last line is `N passed, N failed`, and any failure gives exit code 1.
- */
+/** Runs `npm test`. `--prove` runs statistical and fuzz tests at full size; `--part NAME` runs one part. */
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -89,7 +86,7 @@ async function checkAll(checks) {
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
 
-/** Runs a test runner and adds its report's counts. A missing report, no tests or a bad exit is a failure. */
+/** Runs a test runner and tallies its results. A missing or empty report, or a bad exit code, is a failure. */
 function counted(name, command, options, report, environment, read) {
   heading(name);
   const file = join(scratch, report);

@@ -1,7 +1,4 @@
-/**
- * Map layout for five cities with one host each. South India is crowded, so the labels that show the southern
- * replicas' values are placed over the sea.
- */
+/** Map layout for five cities. South India is crowded, so its replicas' value labels go over the sea. */
 import type { MapAtlas, SignSpot } from './mumbai.ts';
 
 const spot = (side: SignSpot['side'], dx: number, dy: number): SignSpot => ({ side, dx, dy });

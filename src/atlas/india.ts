@@ -48,7 +48,6 @@ export interface CityDrawing {
 
 const always = <T>(value: T): Shapes<T> => ({ wide: value, phone: value, low: value });
 
-/** Picks one layout value for wide screens and another for phone screens. */
 const onPhones = <T>(wide: T, phone: T): Shapes<T> => ({ wide, phone, low: phone });
 
 export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
@@ -82,10 +81,7 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
 
 /** Map layout for scenarios that add a bank to each city. It must fit six replicas' value labels instead of three. */
 export interface BankDrawing {
-  /**
-   * Offset of each bank from its city, in drawing units. It leaves the link between them long enough for the user
-   * to cut by swiping across it.
-   */
+  /** Offset of each bank from its city, in drawing units; far enough that the user can cut the link between them. */
   readonly beside: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
   readonly signs: Readonly<Record<string, Shapes<SignSpot>>>;
   readonly pins: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;

@@ -112,8 +112,7 @@ export const MUMBAI: MapAtlas = {
       phone: { side: 'south', dx: 0.4, dy: 0.8 },
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
-    // On a phone screen the label goes above this node, because beside it the label would take a quarter of the
-    // width from the map.
+    // On phones the label goes above the node: beside it, it would take a quarter of the map's width.
     vashi: {
       wide: { side: 'east', dx: 0, dy: 0.3 },
       phone: { side: 'north', dx: -4.8, dy: -2.2 },

@@ -1,6 +1,6 @@
 /**
- * Prerenders the first frame into index.html and, in a build, inlines the styles, so that the page displays after
- * one request and without scripts.
+ * Prerenders the first frame into index.html and inlines the built CSS, so the page shows without scripts or further
+ * requests.
  */
 import react from '@vitejs/plugin-react';
 import { runnerImport } from 'vite';
@@ -9,10 +9,7 @@ import type { Plugin } from 'vite';
 /** Markup shown before any script runs, prerendered from the app's own components. */
 interface FirstFrameModule {
   firstFrame(): string;
-  /**
-   * Markup of the map's outlines. Kept apart from `firstFrame`, because it must stay in the page after React has
-   * replaced that markup.
-   */
+  /** Markup of the map's outlines. Separate because it stays in the page when React replaces `firstFrame`. */
   outlines(): string;
   readonly head: {
     readonly title: string;

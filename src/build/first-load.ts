@@ -1,7 +1,4 @@
-/**
- * Bundles all scripts needed before the first interaction into one file. By default the bundler would split code
- * shared with lazy chunks into a dozen tiny files.
- */
+/** Bundles the startup scripts into one file; by default, shared code would become a dozen tiny chunks. */
 import type { Rolldown } from 'vite';
 
 /**

@@ -1,7 +1,4 @@
-/**
- * A page opened at 127.0.0.1 does not know its LAN address, so it asks the server for that address before sharing
- * a link (ui/panels/share/page-address.ts).
- */
+/** Serves the app's LAN URLs: a page opened at 127.0.0.1 needs them to share links with other devices. */
 import type { Plugin } from 'vite';
 
 /** Endpoint that returns the page's LAN URLs as a JSON list, most likely first. */

@@ -1,7 +1,4 @@
-/**
- * Builds the service worker and injects the list of files to cache, a version hash of those files and the workers'
- * Content Security Policy.
- */
+/** Builds the service worker, injecting the files to cache, their hash and the workers' CSP. */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

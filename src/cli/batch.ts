@@ -20,11 +20,11 @@ export interface BatchReport {
   readonly runs: number;
   readonly metrics: Readonly<Record<string, Summary>>;
   readonly pooled: Readonly<Record<'latencyMs.read' | 'latencyMs.write', Summary | null>>;
-  /** Present if the runs use the real systems' default settings instead of this project's (`--as-shipped`). */
+  /** Set if the runs use the real systems' default settings (`--as-shipped`). */
   readonly asShipped?: true;
 }
 
-/** A warning that some runs skipped requests or hit a key's size limit. Its details come from the first affected run. */
+/** Warns that some runs skipped requests or hit a key's size limit. Details are from the first such run. */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
   readonly runs: number;
@@ -42,7 +42,7 @@ interface Result {
 export interface BatchRunOptions {
   readonly until: Micros;
   readonly readings: Readings;
-  /** Skip the full report and collect only what the requested named metrics (`Reading`) need. */
+  /** If true, computes only the requested metrics and skips the full report. */
   readonly readingsOnly: boolean;
 }
 
@@ -84,7 +84,7 @@ function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: num
   return {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Leave out `reasons` (failure counts by reason): zero counts are absent, so their means would be too high.
+    // Omit `reasons` (failure counts): a run lists no zero counts, so the mean over runs would be too high.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
     undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },
     read: read.map((micros) => micros / 1000),

@@ -67,8 +67,7 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Finding an outage fails the command only if nothing else was searched for: enough link cuts make any consistent
-  // system unavailable.
+  // Enough link cuts cause an outage in any consistent system, so one fails the command only if it was the sole goal.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

@@ -84,7 +84,7 @@ async function* recordsOf(
     showProgress();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    // An error without a code is a bug, not a file system error.
+    // Rethrow an error without a `code`: it is a bug, not a file system error.
     if (code === undefined) throw error;
     throw new UsageError(
       code === 'ENOENT'
@@ -95,7 +95,7 @@ async function* recordsOf(
   yield* reader.end();
 }
 
-/** 2 if any history is unreadable, else 1 if any is violated, else 3 if any is unknown, else 0. */
+/** Exit code: 2 if a history is unreadable, else 1 for a violation, else 3 if undecided, else 0. */
 function exitCode(judged: readonly JudgedRecord[]): number {
   const found = new Set(judged.map(recordVerdict));
   if (found.has('broken')) return 2;

@@ -1,4 +1,3 @@
-/** Builds the run described by a command's argument and options, and prints its warnings. */
 import {
   AS_SHIPPED,
   STRATEGY,
@@ -29,7 +28,7 @@ export interface ChosenRun {
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
-  // A strategy (a named alternative configuration) chooses its own consistency mode, unless `--mode` is given too.
+  // `--strategy` (a named configuration) sets its own consistency mode, unless `--mode` overrides it.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,

@@ -32,10 +32,7 @@ export interface Findings {
   readonly skipped?: readonly SkippedRequest[];
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
-  /**
-   * With `--as-shipped`: ids of the real systems' default behaviours that the simulator cannot reproduce
-   * (`upstream-defaults.ts`).
-   */
+  /** With `--as-shipped`: ids of the real systems' defaults that the simulator cannot reproduce. */
   readonly notAsShipped?: readonly string[];
 }
 

@@ -18,7 +18,7 @@ import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 
-/** Report wording for the CLI. It shows ids instead of display names, because options take ids. */
+/** Wording of CLI reports. Uses ids, not display names, so that users can paste them into options. */
 export const wordingIn = (language: Language): Wording => ({
   says: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {

@@ -5,14 +5,13 @@ export type Interfaces = NodeJS.Dict<readonly NetworkInterfaceInfo[]>;
 
 export interface NetworkAddress {
   readonly url: string;
-  /** The interface name, such as `wlan0`. */
   readonly name: string;
 }
 
 /** Interfaces of containers, VMs and VPNs, which a nearby phone is unlikely to reach. */
 const VIRTUAL =
   /^(docker|br-|veth|virbr|podman|cni|lxc|lxd|bridge|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt|zerotier)/i;
-/** IPv6 link-local addresses need a zone, which browsers do not accept. */
+/** IPv6 link-local addresses. They need a zone id (`%eth0`), which browsers reject in URLs. */
 const LINK_LOCAL = /^fe[89ab].:/i;
 /** IPv4 addresses that an interface assigns itself when DHCP fails. */
 const SELF_ASSIGNED = /^169\.254\./;

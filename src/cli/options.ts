@@ -14,7 +14,7 @@ export interface SimulateOptions {
   /** A built-in scenario's name, a file, a link or a bare fragment; null with --list or --help. */
   readonly what: string | null;
   readonly mode: Mode | null;
-  /** Name of one of the strategies (alternative configurations) that the scenario defines; null if none was given. */
+  /** Name of one of the scenario's alternative configurations; null if none was chosen. */
   readonly strategy: string | null;
   readonly settings: Run['settings'];
   /** Use the default settings of the real systems being modelled instead of this project's. */
@@ -22,7 +22,7 @@ export interface SimulateOptions {
   readonly seed: number | null;
   readonly until: Micros | null;
   readonly runs: number | null;
-  /** Names of the metrics (`Reading`) to which a batch of runs is limited. Null means all metrics. */
+  /** Names of the metrics to compute in a batch of runs; null for all. */
   readonly readings: readonly string[] | null;
   readonly history: string | null;
   /** Export payments to EDN as `update` operations, which only this project's `check` understands. */
@@ -84,7 +84,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
 
 type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
 
-/** Validates parsed `simulate` options. Other commands that take a scenario reuse it for shared options. */
+/** Validates the parsed options of `simulate`, and of other commands that share them. */
 export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
   return {
     what: null,
@@ -113,13 +113,11 @@ export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
   };
 }
 
-/** The options that every command has. */
 export const COMMON_OPTIONS = {
   lang: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** The options that modify a run, plus those common to all commands. */
 export const RUN_OPTIONS = {
   mode: { type: 'string' },
   strategy: { type: 'string' },

@@ -13,10 +13,7 @@ const isGlobal = env.npm_config_global === 'true' || env.npm_config_location ===
 /** True if running in the temporary folder into which npm clones a git URL. */
 const isNpmClone = basename(root).startsWith('git-clone');
 
-/**
- * True if npm runs `prepare` only after installing this repository's own dependencies, in which case no build is
- * needed.
- */
+/** True if `prepare` was triggered only by installing this repository's dependencies, so no build is needed. */
 const isInstallingOwnDependencies = () =>
   ['ci', 'install'].includes(env.npm_command) &&
   (!isGlobal || isNpmClone) &&

@@ -9,8 +9,7 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // Strategies are alternative configurations, written as patches to the scenario. Omit them if one is already applied,
-  // or if the user's settings make them invalid.
+  // Omit the scenario's strategies (alternative configurations) if one is applied or the settings invalidate them.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -18,10 +17,7 @@ export function scenarioText(run: Run): string {
   return indented.length <= LIMITS.text ? indented : `${JSON.stringify(file)}\n`;
 }
 
-/**
- * Updates each invariant's `promisedIn` (the consistency modes that guarantee it), because the run's settings may have
- * changed what its mode guarantees.
- */
+/** Updates each invariant's `promisedIn` (the modes that guarantee it) to reflect the run's settings. */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;
   const mode = modeOf(scenario);

@@ -47,9 +47,9 @@ export interface RunReport extends Findings {
     readonly worstPlaceName: string | null;
     /** Availability by site id; null for sites without completed requests. */
     readonly byPlace: Readonly<Record<string, number | null>>;
-    /** Availability of each side during the latest partition, by name. Empty if there was no partition. */
+    /** Availability of each side of the latest partition, by side name. Empty if there was none. */
     readonly bySide: Readonly<Record<string, number | null>>;
-    /** The latest partition, with the counts behind `bySide`. `untilMs` is null while it lasts. */
+    /** The latest partition and the request counts on each side. `untilMs` is null until it heals. */
     readonly partition: {
       readonly sinceMs: number;
       readonly untilMs: number | null;
@@ -59,7 +59,7 @@ export interface RunReport extends Findings {
     } | null;
   };
   readonly consistency: {
-    /** Verdict for register keys only; `ok` says nothing about other keys. */
+    /** Result of the linearizability check, which covers register keys only. */
     readonly linearizable: Measures['verdict'];
     /** Keys not checked for linearizability (CRDTs, payments), as `service/key`. Absent if none was used. */
     readonly unchecked?: { readonly operations: number; readonly keys: readonly string[] };
@@ -72,21 +72,18 @@ export interface RunReport extends Findings {
     readonly eventual: Verdict;
     readonly converged: 0 | 1;
     readonly convergedAtMs: number | null;
-    /** Time from the last heal or restart to convergence. Null if either did not happen. */
+    /** Time from the last heal or restart to convergence; null without a heal or restart, or if not converged. */
     readonly caughtUpMs: number | null;
   };
   /** Latency of successful operations. */
   readonly latencyMs: { readonly read: Percentiles; readonly write: Percentiles };
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly metrics: Readonly<Record<string, number>>;
-  /** The named metrics (`Reading`), by name. A value is null if the run gave it nothing to measure. */
+  /** Metric values by name; null if the run had nothing to measure. */
   readonly readings: Readonly<Record<string, number | null>>;
   /** The share link's URL fragment; null if the scenario is too large for a link. */
   readonly link: string | null;
-  /**
-   * Set if the run uses the real systems' default settings. `asShippedExcept` lists the paths of the settings that
-   * override those defaults.
-   */
+  /** Set if the run uses the real systems' defaults; `asShippedExcept` lists the settings that override them. */
   readonly asShipped?: true;
   readonly asShippedExcept?: readonly string[];
 }
@@ -121,7 +118,7 @@ export function simulateRun(
   const collector = new FindingsCollector();
   const simulation = createSimulation(run, {
     notes: true,
-    // Only the UI needs the event log.
+    // Turn off the event log, which only the UI needs.
     chronicle: false,
     ...(until === null ? {} : { end: until }),
     observers: (...given) => [...collector.observers(...given), ...(trace ? [trace.log] : [])],

@@ -14,7 +14,7 @@ const LATENCY = { numbered: '0', named: 'latency' } as const;
 
 /** The text of `public/scenario.schema.json`. */
 export function scenarioJsonSchema(): string {
-  // Cross-field and custom checks are left out; only the engine enforces them.
+  // The JSON Schema omits cross-field and custom checks; only the engine enforces them.
   const { $schema, $defs, ...root } = toJsonSchema(scenarioSchema, {
     target: 'draft-2020-12',
     // Describe the input, where a time may have a unit, not the parsed microseconds.

@@ -24,16 +24,13 @@ export interface Source {
   readonly warnings: readonly Warning[];
   /** Simulated time at which the run was saved; 0 for a new run. */
   readonly saved: Micros;
-  /**
-   * Returns the location prefix ("my.json, line 31: ") of a field of `run`, the run with CLI options applied.
-   * Empty if the field is not in a file.
-   */
+  /** Returns the location prefix ("my.json, line 31: ") of the field at `path`; empty if not in a file. */
   readonly place: (run: Run, path: string) => string;
 }
 
 export function sourceRun(what: string, words: CliWords): Source {
   const nowhere = { saved: 0, warnings: [], place: () => '' };
-  // An existing file named `Mumbai` wins over the case-insensitive match of the built-in `mumbai`.
+  // Prefer an exact built-in name, then an existing file, then a built-in name in another letter case.
   const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
   if (name !== undefined) return { run: firstRun(name), ...nowhere };
   if (what.includes('#') || /^\d+\.[A-Za-z0-9_-]*$/.test(what)) {
@@ -61,7 +58,6 @@ function shortened(link: string): string {
   return link.length > shown ? `${link.slice(0, shown)}…` : link;
 }
 
-/** Maximum number of problems listed for an invalid file. */
 const MOST_PROBLEMS = 5;
 
 const placeOf = (path: string, words: CliWords, parameters: Problem['parameters']): string =>

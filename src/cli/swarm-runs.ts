@@ -1,7 +1,4 @@
-/**
- * Runs randomized fault-injection (swarm) simulations on all cores, with the seeds striped across workers. The
- * result does not depend on thread scheduling.
- */
+/** Runs random fault-injection simulations on all cores. Results do not depend on thread scheduling. */
 import { createSimulation, shrinkFailure, trySeed } from '../engine/index.ts';
 import type { SwarmFailure, Profile } from '../engine/index.ts';
 import { encodeLink } from '../share/link.ts';
@@ -13,7 +10,7 @@ export interface SwarmResult {
   readonly safetyViolations: number;
   readonly livenessFailures: number;
   readonly wallMs: number;
-  /** The failing run with the lowest seed. Its share link keeps only the faults needed to reproduce the failure. */
+  /** The failing run with the lowest seed. `link` has only the faults needed to reproduce it. */
   readonly firstFailure: {
     readonly seed: number;
     readonly promise: string;
@@ -61,7 +58,7 @@ export async function swarmOf(request: SwarmRequest, untilFound: boolean): Promi
   };
 }
 
-/** Returns a link to the shrunk run, at its first linearizability violation or else at its end. */
+/** Returns a link to the minimised failing run, opening at its first linearizability violation or its end. */
 function linkOf(breach: SwarmFailure): string | null {
   const run = shrinkFailure(breach);
   const simulation = createSimulation(run);

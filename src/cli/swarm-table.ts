@@ -1,7 +1,4 @@
-/**
- * `swarm --table`: checks that each injected bug is caught by the property it violates, and that the same runs
- * pass every property without the bug.
- */
+/** `swarm --table`: checks that random runs catch each injected bug, and pass without it. */
 import { BUGS, withoutBug } from '../engine/index.ts';
 import type { Bug } from '../engine/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
@@ -15,14 +12,11 @@ interface Row {
   /** The first seed that violates the property (null if none), and the number of seeds tried. */
   readonly seed: number | null;
   readonly tried: number;
-  /** Control runs from the same seed without the bug: their number, and how many violated any property. */
+  /** Control runs without the bug: how many were made, and how many violated a property. */
   readonly sound: { readonly runs: number; readonly broken: number };
 }
 
-/**
- * Builds the table of injected bugs. `runs` is both the number of seeds to try per bug and the number of control
- * runs without the bug.
- */
+/** Builds the table of injected bugs. Each gets up to `runs` seeds with the bug, and `runs` without it. */
 export async function bugTable(
   bugs: readonly Bug[],
   from: number,

@@ -26,7 +26,7 @@ const OPTIONS = {
 } as const;
 
 const RUNS = 1000;
-/** Default for `--table`: the seed budget for finding a bug, and the number of control runs. */
+/** Default number of seeds per bug for `--table`, both with and without the bug. */
 const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
 /** Options that apply only to randomly generated systems, not to one given with `--scenario`. */

@@ -8,20 +8,14 @@ import { systemDescriptions, systemMeans, systemTitle } from '../i18n/cli/schema
 type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
 
-/**
- * Sample inputs that reach every branch of the `lazy` schemas, which choose a branch by input. Without them, the JSON
- * Schema would have only one branch.
- */
+/** Sample inputs that reach every branch of the `lazy` schemas, so that the JSON Schema includes them all. */
 const INPUTS = [undefined, 0, [], {}, { op: '' }, ['', 'in']];
 
 const unique = (nodes: readonly Node[]): Node[] => [
   ...new Map(nodes.map((node) => [JSON.stringify(node), node])).values(),
 ];
 
-/**
- * Merges the alternatives of a schema union that differ only in their `measure` name into one, with an enum of the
- * names.
- */
+/** Merges union alternatives that differ only in `measure` into one, with an enum of the names. */
 function mergedByMeasure(options: readonly Node[]): Node[] {
   const groups = new Map<string, { option: Node; fields: Node; names: unknown[] }>();
   for (const option of options) {

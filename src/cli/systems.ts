@@ -111,10 +111,7 @@ export async function systems(
   };
 }
 
-/**
- * Text for a case study's claim that has no description: its metric's label, plus the configuration in which it is
- * measured.
- */
+/** Default label for a claim without a description: its metric and the configuration it is measured in. */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,
@@ -133,7 +130,7 @@ const rounded = (value: number): string =>
 const PRINTED: Readonly<Record<Claim['unit'], (value: number) => string>> = {
   count: rounded,
   share: (value) => `${rounded(value * 100)} %`,
-  // With one decimal, a few microseconds would print as 0.
+  // Use four decimals below 0.1 ms, which would otherwise print as 0.
   ms: (value) => `${Math.abs(value) < 0.1 ? Number(value.toFixed(4)) : rounded(value)} ms`,
 };
 

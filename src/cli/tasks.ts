@@ -38,7 +38,7 @@ export async function runTasks<Name extends TaskName>(
   return results;
 }
 
-// Worker threads load this same bundle.
+// Entry point of the worker threads, which load this same bundle.
 if (!isMainThread && workerData === ROLE) {
   parentPort!.on('message', (question: TaskQuestion) =>
     answerTask(question, (answer) => parentPort!.postMessage(answer, [])),

@@ -158,7 +158,7 @@ const SHOWN = [
   'wallMs',
 ];
 
-/** Formats a batch summary. `readings`, if given, replaces the default rows. */
+/** Formats a batch summary. If `readings` is given, only those metrics are listed. */
 export function batchText(
   batch: BatchReport,
   words: CliWords,

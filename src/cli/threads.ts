@@ -1,9 +1,9 @@
-/** Spreads numbered runs over one worker thread a core. The results do not depend on thread scheduling. */
+/** Spreads numbered runs over one thread per core. Results do not depend on thread scheduling. */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 
-/** A thread's runs are `first`, `first + step` and so on, below `count`. */
+/** One thread's work: the run indices `first`, `first + step`, ... up to but excluding `count`. */
 interface Share<Input> {
   readonly role: string;
   readonly input: Input;
@@ -13,10 +13,9 @@ interface Share<Input> {
 }
 
 /**
- * Returns a function that resolves to the results of `work` for the indices below `count`, in order. `hear` gets
- * each result as it arrives, and stops that result's thread by returning true.
- *
- * Worker threads load this same bundle and do their share within this call, so make it last in its module.
+ * Returns a function that runs `work` on worker threads for each index below `count`, and resolves to the ordered
+ * results. Its `hear` callback gets each result and returns true to stop that thread. Call `onThreads` last in its
+ * module: workers load the same bundle and do their work inside the call.
  */
 export function onThreads<Input, Result>(
   role: string,

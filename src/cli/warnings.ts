@@ -26,7 +26,7 @@ export function warningsOf(
   words: CliWords,
 ): readonly Warning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // Find the warnings that the scenario has even without CLI options: only those can point to a line in its file.
+  // Only warnings that arise without CLI options can point to a line in the scenario's file.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
     text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
@@ -57,8 +57,7 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Resolve the scenario without `--as-shipped` (the real systems' defaults), to see only the consistency levels that
-  // the scenario itself sets.
+  // Turn off `--as-shipped` (the real systems' defaults) to see only the levels that the scenario sets.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

@@ -1,4 +1,4 @@
-/** Released names that have since been renamed. Each alias is deprecated in favour of the name on its left. */
+/** Deprecated aliases for released names. In `A as B`, use `A`. */
 export {
   type OrderCycle as Contradiction,
   reindexCycle as placedIn,

@@ -1,4 +1,4 @@
-/** The engine's public API. Beyond this, the UI and the CLI may import only internal.ts. */
+/** The engine's public API. The UI and the CLI may import only this file and internal.ts. */
 export * from './model.ts';
 export type { ValueUnit } from './datatypes/board/units.ts';
 export type { ActField, ActionSpec, DisplayValue } from './datatypes/record.ts';

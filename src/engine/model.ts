@@ -15,15 +15,11 @@ export type ReplicaId = number;
 export type ClientId = number;
 /** The name of a record within a service, such as "wallet". */
 export type Key = string;
-/**
- * An operation's id, unique in a run. A write's id also identifies the version that it creates, so checkers
- * compare ids rather than data.
- */
+/** An operation's id, unique in a run. A write's id is also the id of the version that it creates. */
 export type OperationId = number;
-/** Identity of a version: the id of the operation that wrote it; `INITIAL` for the initial value. */
+/** The id of the operation that wrote the version; `INITIAL` for the initial value. */
 export type VersionId = OperationId;
 
-/** Id of the version that exists before any operation. */
 export const INITIAL: VersionId = 0;
 const ORDINALS = 2 ** 24;
 
@@ -36,7 +32,7 @@ export function clientOf(id: OperationId): ClientId {
   return Math.floor(id / ORDINALS) - 1;
 }
 export function ordinalOf(id: OperationId): number {
-  // Ids exceed 32 bits, where `%` is many times slower than division.
+  // Avoids `%`, which is many times slower than division for ids beyond 32 bits.
   return id - Math.floor(id / ORDINALS) * ORDINALS;
 }
 
@@ -54,10 +50,7 @@ const FIRST_CALL = (CALLERS + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
-/**
- * Returns the same time as a V8 small integer if it fits. Otherwise V8 may box it as a float, which makes messages and
- * records a third larger.
- */
+/** Returns `time` as a V8 small integer if it fits. Boxed floats make messages and records a third larger. */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
 /** Returns `list` plus `item` in an array of exact size; `[...list, item]` over-allocates. */
@@ -86,10 +79,7 @@ export const isBare = (content: Content): boolean => content.is === undefined &&
 
 export interface Value extends Content {
   readonly id: VersionId;
-  /**
-   * For a CRDT: a hash of all merged changes. `id` names only the latest change, so two replicas can share an `id`
-   * and still differ.
-   */
+  /** For a CRDT: a hash of all merged changes. Needed because `id` names only the latest one. */
   readonly mark?: number;
 }
 
@@ -106,10 +96,7 @@ export type Change =
   | { readonly kind: 'pay'; readonly amount: number }
   /** Adds `amount`, which may be negative; never declined. */
   | { readonly kind: 'add'; readonly amount: number }
-  /**
-   * An operation specific to the key's data type, such as adding an item to a set. `name` is one of the type's
-   * `acts`.
-   */
+  /** An operation specific to the key's data type, such as adding an item to a set. */
   | { readonly kind: 'act'; readonly name: string; readonly fields: ChangeFields };
 
 /** The rupees that a change adds or subtracts; 0 for a type-specific operation (`act`). */
@@ -153,12 +140,12 @@ export type Why =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
   | 'stepped-down' // Raft: the leader lost its majority (reads fail; appended writes are unknown).
   | 'no-quorum' // Dynamo: too few replicas were believed alive before sending.
-  | 'too-old' // The replica's data may be older than the staleness bound allows, or than what the client has already seen.
+  | 'too-old' // The replica's data may violate the staleness bound, or be older than what the client has seen.
   | 'timed-out' // No reply, or too few acknowledgements, before the deadline.
   | 'overload' //         A bounded queue was full.
   | 'mismatch' // Compare-and-set found a different version.
   | 'insufficient' // Declined: the balance is too low.
-  | 'partition-limit' // The replica has approved as many payments as it may without confirmation from the unreachable replicas.
+  | 'partition-limit' // The replica has reached its limit on payments that other replicas have not confirmed.
   | 'share-limit' // This replica's share of the stock or balance is too small, though the total may be enough.
   | 'size-limit' // The key has reached the simulator's size limit, given in `Reply.limit`.
   | 'returned' // Declined: another service did not do its part, and the request was rolled back.
@@ -188,10 +175,7 @@ export interface Reply {
   readonly limit?: number;
 }
 
-/**
- * A message's purpose. It determines the shape drawn for the message on the map, and is hashed into its random
- * delay and loss.
- */
+/** A message's purpose. It picks the message's shape on the map and salts its random delay and loss. */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 export interface ProtocolTypes {
@@ -236,7 +220,7 @@ export type Input<T extends ProtocolTypes> =
       readonly now: Micros;
       readonly steady?: Micros;
       readonly members: readonly ReplicaId[];
-      /** Positive sequence number. A later request has a higher one. Default: after all that the replica knows. */
+      /** Positive sequence number of the operator's request. Defaults to the highest that the replica knows, plus 1. */
       readonly order?: number;
     }
   | {
@@ -253,9 +237,9 @@ export type Input<T extends ProtocolTypes> =
       readonly delay: Micros;
       /** Positive sequence number of the operator's request. A later request has a higher one. */
       readonly order?: number;
-      /** The highest epoch that the sender has found at any replica. The new one is above it. */
+      /** The highest epoch found on any replica. The takeover's new epoch must exceed it. */
       readonly after?: number;
-      /** Set if the replica only goes on as leader, and so yields to any other takeover from its epoch. */
+      /** Set if the replica is already the leader. Any other replica's takeover from the same epoch then wins. */
       readonly yields?: true;
     }
   | {
@@ -278,19 +262,19 @@ export type Input<T extends ProtocolTypes> =
       readonly reply: Reply;
     }
   | {
-      /** The disk has synced the records appended with `persistMeanwhile`, up to this one. */
+      /** The disk has synced the records appended with `persistMeanwhile`, up to and including `record`. */
       readonly kind: 'synced';
       readonly now: Micros;
       readonly steady?: Micros;
       readonly record: T['Record'];
     };
 
-/** Collects a step's effects. The kernel applies them in order after the step returns. */
+/** Collects the effects of handling one input. The kernel applies them in order after `step` returns. */
 export interface Out<T extends ProtocolTypes> {
   send(to: ReplicaId, message: T['Message']): void;
   /**
-   * Starts or restarts a named timer, with a delay uniform in [min, max]. With `mean`, the delay is `min` plus an
-   * exponentially distributed time with that mean, and at most `max`. Does not wait for the disk.
+   * Starts or restarts a timer without waiting for the disk. The delay is uniform in [min, max] or, given `mean`, `min`
+   * plus an exponential delay, capped at `max`.
    */
   setTimer(timer: T['Timer'], min: Micros, max: Micros, mean?: Micros): void;
   cancelTimer(timer: T['Timer']): void;
@@ -339,7 +323,6 @@ export interface HeldVersion {
 /** A decision needs a majority of every group. There are two groups during joint consensus. */
 export interface VoterGroups {
   readonly groups: readonly (readonly ReplicaId[])[];
-  /** Orders configurations: the one with the greater value is newer. */
   readonly since: number;
 }
 
@@ -354,21 +337,15 @@ export interface ProtocolInfo {
   readonly agreesBy: AgreesBy;
 }
 
-/** A running replica's state, or if it is down (`state` is undefined), the journal that it will recover from. */
+/** A replica's state or, if it is down (`state` is undefined), the journal that it will recover from. */
 export interface ReplicaStorage<T extends ProtocolTypes> {
   readonly state: T['State'] | undefined;
   readonly journal: readonly T['Record'][];
 }
 
-/**
- * Interface to a log that can fork and roll back applied entries, after a forced takeover or in a longest-chain
- * blockchain.
- */
+/** A log that can fork and roll back applied entries, as after a forced takeover or in a blockchain. */
 export interface Branches<T extends ProtocolTypes> {
-  /**
-   * Rank of the replica's log branch. When replicas reconnect, the highest rank survives. 0 if the log cannot have
-   * forked yet.
-   */
+  /** Rank of the replica's log branch; the highest survives a reconnection. 0 if no fork is possible yet. */
   rank(replica: ReplicaStorage<T>): number;
   /** The client operations on the replica's branch, in order, from log index `from` on. Includes compacted entries. */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
@@ -391,10 +368,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
   /** The reply to send when a full queue rejects this message; null for none. */
   refusal?(message: T['Message']): T['Message'] | null;
-  /**
-   * True if the network must never duplicate this message. If one copy of a forwarded request were refused and the
-   * other applied, the client would wrongly be told that it failed.
-   */
+  /** True if the message must not be duplicated: the client could hear of one copy's refusal while the other applies. */
   once?(message: T['Message']): boolean;
   /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
   carries(message: T['Message']): readonly VersionId[];
@@ -406,13 +380,13 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
-  /** True if this replica owns the key, so stores it other than as a hint. */
+  /** True if this replica owns the key, as opposed to merely storing hints for it. */
   responsible(state: T['State'], key: Key): boolean;
   /** The replicas that count towards a majority, as known here. Raft: the voters. Dynamo: the key's owners. */
   deciders(state: T['State'], key: Key): VoterGroups;
   /** The value a key has on this replica (Raft: applied; Dynamo: local store). */
   held(state: T['State'], key: Key): Value;
-  /** The keys whose value the last step changed. If absent, any key may have changed. */
+  /** The keys whose value the last `step` call changed. If absent, any key may have changed. */
   changed?(state: T['State']): readonly Key[];
   /** All versions that this replica holds, excluding hints (Raft: applied state; Dynamo: store). */
   versions(state: T['State']): readonly HeldVersion[];
@@ -424,7 +398,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
   /** The target membership, as known to this replica. Absent if the protocol cannot be reconfigured. */
   wanted?(state: T['State']): readonly ReplicaId[];
-  /** Describes the log's forks. Absent if the protocol never rolls back an applied entry. */
+  /** Absent if the protocol never rolls back an applied entry. */
   readonly branches?: Branches<T>;
 }
 
@@ -435,7 +409,6 @@ export interface StateMachine<S extends object = object> {
   remembers?(request: Request): boolean;
   /** Applies the command logged at `index` in `term`. Raft fills in the reply's `answeredBy`. */
   apply(state: S, request: Request, index: number, term: number): Reply;
-  /** Answers a read-only operation from the applied state. */
   read(state: S, op: Operation): Reply;
   clone(state: S): S;
   /** A plain, immutable value from which `restore` rebuilds the state. */

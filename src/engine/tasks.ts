@@ -1,6 +1,6 @@
 /**
- * Work that the page and the command line spread over all cores. A task is plain data. Its function yields plain
- * results one at a time, so that progress can be shown, and should end within about a second.
+ * Tasks that the app and the CLI run on all cores. Each yields results one at a time, to show progress, and should end
+ * within about a second.
  */
 import { measureLoad } from './decision/load.ts';
 import { measureFailures } from './decision/measure.ts';
@@ -13,7 +13,7 @@ import { simulationFor, valuesOf } from './reading/evaluate.ts';
 import type { Readings } from './reading/types.ts';
 import type { Run } from './scenario/types.ts';
 
-/** A run, and the named metrics (`Readings`) to measure in it at each of `times`, which must be ascending. */
+/** A run, and the metrics to measure in it at each of `times`, which must be ascending. */
 export interface Sample {
   readonly run: Run;
   readonly readings: Readings;
@@ -68,7 +68,6 @@ export type TaskAnswer =
   | { readonly kind: 'finished' }
   | { readonly kind: 'failed'; readonly message: string };
 
-/** Runs one task inside a worker and posts its results. */
 export function answerTask({ name, input }: TaskQuestion, post: (answer: TaskAnswer) => void) {
   try {
     let nth = 0;

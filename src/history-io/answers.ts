@@ -63,8 +63,8 @@ function hasSameSteps(asked: Steps, answered: Steps): boolean {
 }
 
 /**
- * Throws if a transaction completes with different steps than it was invoked with; warns of other value
- * mismatches. `events` must already fit their model.
+ * Warns if a completion's value differs from its invocation's, and throws if a transaction's steps differ. `events`
+ * must already fit their model.
  */
 export function compareAnswers(
   events: readonly RecordedEvent[],

@@ -1,7 +1,4 @@
-/**
- * Builds a history event by event, rejecting malformed ones such as two open operations of one process or a
- * completion without an invocation. The first error rejects the whole history.
- */
+/** Builds a history event by event. Any malformed event, such as a completion without an invocation, rejects it. */
 import { isTransactional } from '../engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../engine/index.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
@@ -40,10 +37,7 @@ export interface HistoryMetadata {
   readonly init: unknown;
   /** Whether each value is a [key, value] pair (Jepsen's independent keys). */
   readonly independent: boolean | undefined;
-  /**
-   * True if the file names the model, as our exports do. The history is then accepted even if it is empty or has
-   * no replies.
-   */
+  /** True if the file names its model. Such a history is accepted even if it is empty or has no replies. */
   readonly isDeclared: boolean;
 }
 
@@ -81,7 +75,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** If the history seems to record only completions: the error to throw should an invocation appear after all. */
+  /** Set if the first transaction had no invocation: the error to throw if a later event is an invocation. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -196,15 +190,11 @@ export class HistoryBuilder {
     };
   }
 
-  /**
-   * Keys that a failed operation reported as not found. Warns if such a key was known to exist, since the checker
-   * ignores failures and would miss that.
-   */
+  /** Keys that failed operations reported as not found. Warns if one was known to exist, which the checker would miss. */
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing`: the keys known to exist, and how. `before`: per process, whether its key was known to exist when it
-    // invoked its operation.
+    // `existing`: keys known to exist from a write or read. `before`: that state when each process last invoked.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -300,8 +290,8 @@ const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
 const asTransaction = (event: RecordedEvent): RecordedEvent => ({ ...event, f: 'txn' });
 
 /**
- * True if the values are [key, value] pairs. Plain pairs could be one object's values, so this also needs an
- * unambiguous invocation: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r 1 nil]]]`.
+ * True if all values are [key, value] pairs and some invocation proves it: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn
+ * `[7 [[:r 1 nil]]]`.
  */
 function isIndependent(events: readonly RecordedEvent[]): boolean {
   let isShown = false;
@@ -318,10 +308,7 @@ function isIndependent(events: readonly RecordedEvent[]): boolean {
 const subject = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 
-/**
- * Validates a raw event. Elle's tests omit `f`, and omit the process if there are no invocations; each such
- * transaction gets its own process.
- */
+/** Validates a raw event. Elle's test histories may omit `f` and `process`; each such transaction gets a new process. */
 function checked(
   raw: RawEvent,
   line: number,

@@ -24,7 +24,7 @@ const READS: readonly unknown[] = ['read', 'r', 'get', 'dequeue', 'drain'];
 const isRead = ({ f, value }: RecordedEvent): boolean =>
   READS.includes(f) || (isTransaction(value) && value.some(([step]) => READS.includes(step)));
 
-/** Warns when the verdict depends on accepting or rejecting an inferred initial value. */
+/** Warns if the check's result depends on whether a suspicious value is accepted as the initial one. */
 export function initialWarnings(
   beginnings: readonly InitialCandidates[],
   init: unknown,
@@ -71,7 +71,7 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
   counter: 'eventual-counter',
 };
 
-/** The eventual model that a set or counter history satisfies, or null if it does not converge. */
+/** For a set or counter history: its eventual-consistency model if the history satisfies that, else null. */
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
   if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;

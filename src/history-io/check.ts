@@ -70,7 +70,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       /** The first violation of each domain invariant, regardless of the consistency model. */
       readonly breaches: readonly FirstBreach[];
       readonly explanation: Explanation | null;
-      /** Line of the first violating event. Null if there is none, or events do not have their own lines. */
+      /** Line of the first violating event. Null if there is none or the history is on a single line. */
       readonly badLine: number | null;
       /** For a set or counter not found linearizable: the eventual model that it satisfies, if any. */
       readonly converges: RecordedModel | null;
@@ -98,7 +98,8 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   if (isUnchecked(record.history.model)) return uncheckedRecord(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
-  // A history with no results would pass trivially, so report unknown: the parser may have failed to recognize them.
+  // A history in which no operation has a result would pass trivially. That may be a parsing problem, so report
+  // unknown.
   const isUnanswered = !hasResults(record.history) && !record.isDeclared;
   const { ifAnswered } = record;
   const isAmbiguous = ifAnswered && recordVerdict(judgeRecord(ifAnswered, options)) !== 'ok';
@@ -112,10 +113,7 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   };
 }
 
-/**
- * Invariant violations that by themselves rule out linearizability. The search is then needed only to locate the
- * first violating event.
- */
+/** Invariant violations that already disprove linearizability, so the search need only locate the first bad event. */
 const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
 const STEPS_TO_LOCATE = 200_000;
 
@@ -167,10 +165,7 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
   return { ...proof, operations: members, flaw: flaw ?? proof.flaw };
 }
 
-/**
- * Result for a history whose model has no total order to check. The verdict is ok for the `unchecked` model, and
- * unknown for `merging` as in earlier releases.
- */
+/** Result for a history that is not checked: ok for the model `unchecked`, unknown for the model `merging`. */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;
   const isMerging = model === 'merging';
@@ -189,7 +184,7 @@ function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): Judged
   };
 }
 
-/** What a result lacks if no linearizability search was run. */
+/** Default result fields for when no linearizability search was run. */
 const NOT_SEARCHED = {
   kind: 'history',
   assumed: null,
@@ -214,10 +209,7 @@ const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgeme
 
 type HistoryRecord = ReadRecord & { readonly kind: 'history' };
 
-/**
- * If the initial state is unknown, picks the candidate most favourable to the history, so that a violation is never due
- * to a wrong guess.
- */
+/** If the initial state is unknown, picks the most favourable candidate, so a wrong guess causes no violation. */
 function withBestInitialState(
   { history, beginnings }: HistoryRecord,
   options: JudgeOptions,
@@ -244,7 +236,7 @@ function bestOf(history: RecordedHistory, values: readonly unknown[], options: J
   let latest = -1;
   for (const init of values) {
     const found = judged({ ...history, init }, { ...options, explained: false });
-    // An initial value with an undecided verdict ranks above any that leads to a violation.
+    // Prefer an initial value for which the check is inconclusive to any that leads to a violation.
     const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
     if (until > latest || found.verdict === 'ok') best = init;
     latest = Math.max(latest, until);
@@ -291,7 +283,7 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
   if (found === null) {
     return broken(new RecordError('not-causal', line, { model: history.model }), id);
   }
-  // Out of budget: fall back to linearizability, which implies causal consistency and is checked per key.
+  // If the causal check ran out of budget, check linearizability, which implies it and can be checked per key.
   const isLinearizable =
     found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
   const { verdict, why, proof } = isLinearizable ? IMPLIED : found;

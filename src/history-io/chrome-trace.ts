@@ -1,10 +1,6 @@
 /**
- * Exports a run as a Chrome trace for ui.perfetto.dev and chrome://tracing: operations, messages, protocol events
- * and faults, in simulated microseconds.
- *
- * Events on one thread may nest but not partly overlap, so each message is an async event pair with its own id,
- * and each fault has its own thread. Flow arrows must connect slices, so every send and receive gets a short
- * slice.
+ * Exports a run as a Chrome trace for ui.perfetto.dev, in simulated microseconds. Events on one thread must not partly
+ * overlap, so messages are async events and each fault has its own thread.
  */
 import type { Flight, Intervention, Micros, NoteRecord, Simulation } from '../engine/index.ts';
 import { RunLog } from './run-log.ts';
@@ -50,7 +46,7 @@ export class ChromeTrace {
     this.names = names;
   }
 
-  /** Runs to `end`, stopping at each fault change to sample it. Stopping does not affect the run. */
+  /** Runs to `end`, pausing at each fault change to record the active faults. Pausing does not affect the run. */
   record(simulation: Simulation, end: Micros): void {
     const { scenario, run } = simulation;
     const turns = [...scenario.timeline, ...run.interventions].flatMap(faultChangeTimes);
@@ -158,7 +154,6 @@ function operations({ history, now }: Simulation): TraceEvent[] {
   }));
 }
 
-/** Names a message by its kind and endpoints. */
 type Namer = (flight: Flight) => string;
 
 function namerOf(simulation: Simulation, names: TraceNames): Namer {
@@ -194,7 +189,7 @@ function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): Trace
         ? { pid: PROCESS.clients, tid: -1 - end, ts }
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
-    // A 1 µs slice can touch its neighbours but never partly overlap them.
+    // Flow arrows must attach to slices. At 1 µs long, these slices can never partly overlap.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

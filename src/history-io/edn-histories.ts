@@ -115,7 +115,7 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // A history without brackets fills the whole file, so no other can follow this error: stop parsing.
+      // Without brackets the history fills the whole file, so after an error there is nothing left to parse.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

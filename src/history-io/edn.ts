@@ -17,7 +17,7 @@ export type Edn =
   | readonly Edn[]
   | { readonly [name: string]: Edn };
 
-/** An EDN symbol. Jepsen writes some in errors, and a corrupted `nil` or `:read` parses as one. */
+/** An EDN symbol. Jepsen writes symbols in error fields; elsewhere one is probably a corrupted `nil` or keyword. */
 export class BareWord {
   readonly word: string;
 
@@ -58,7 +58,7 @@ export class EdnText {
   /** Line number of `text[counted]`. */
   private line: number;
   private counted = 0;
-  /** Buffered length needed before an incomplete value is parsed again. Doubles on each attempt. */
+  /** Buffer length at which an incomplete value is parsed again. Doubles each time, to avoid quadratic work. */
   private retryLength = 0;
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
   readonly comments: string[] = [];
@@ -176,7 +176,7 @@ export class EdnText {
     for (;;) {
       let code = this.text.charCodeAt(this.at);
       while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.at);
-      // Fast path: these characters can only start a value.
+      // Fast path: `"` and the ASCII characters after `#`, except `;`, never start whitespace or a comment.
       if (code === 34 || (code > 35 && code !== 59 && code < 128)) return;
       this.match(SPACE);
       if (this.text[this.at] === ';') {
@@ -304,7 +304,6 @@ export class EdnText {
   }
 }
 
-/** Parses a scalar token. Returns undefined if it is invalid. */
 function atom(token: string): Edn | undefined {
   if (token === 'nil') return null;
   if (token === 'true') return true;

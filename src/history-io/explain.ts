@@ -1,7 +1,4 @@
-/**
- * Turns a minimal violating set of operations into an explanation: one operation must come both after and before
- * another, as in Elle's explanations (VLDB 2020).
- */
+/** Explains a violation as Elle does (VLDB 2020): one operation must come both after and before another. */
 import { contradictionOf, reindexCycle } from '../engine/index.ts';
 import type {
   AnomalyName,
@@ -66,7 +63,7 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
   'incompatible-order': 'disorder',
 };
 
-/** The `flaw` to report for an anomaly that a single result reveals. Returns null for cycle anomalies. */
+/** The `flaw` for an anomaly that a single read reveals, or null for a cycle anomaly. */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
@@ -140,7 +137,7 @@ export function explainTransactions(
   }
   const describe: Describer = (at) => {
     const { session, accesses } = transactions[at]!;
-    // Keys with a single writer rarely cause the conflict, so prefer to show only the keys with several.
+    // Prefer to show only keys with several writers, since the others rarely cause the conflict.
     const contested = accesses.filter(({ key }) => writers.get(key)! > 1);
     const shown = contested.length > 0 ? contested : accesses;
     const steps = shown.map(({ f, key, value }) => [f, key, value]);
@@ -151,8 +148,8 @@ export function explainTransactions(
 }
 
 /**
- * Makes a proof easier to read: if its cycle rests on one reader that saw write A yet returned an older value, restates
- * it as "the reader comes both after and before A".
+ * If a cycle is due to one reader that saw write A but returned an older value, restates it more readably as "the
+ * reader comes both after and before A".
  */
 function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);

@@ -20,10 +20,7 @@ export interface SuspectInitialValue {
   readonly isRejected: boolean;
 }
 
-/**
- * Infers initial states, per key where keys are independent objects. `absent` holds keys that a failure reported
- * missing. `isNamed` is true if the model was specified rather than inferred.
- */
+/** Infers possible initial states. `absent`: keys reported as not found. `isNamed`: the model was given, not inferred. */
 export function initialCandidates(
   model: RecordedModel,
   events: readonly RecordedEvent[],
@@ -48,8 +45,8 @@ export function initialCandidates(
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // In Jepsen's model a nil read means "unknown". But if we only guessed that model, a nil first read means that
-      // the key started empty.
+      // In Jepsen's model a nil read means "unknown". If that model was only inferred, take a nil first read to mean
+      // "empty".
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -57,7 +54,7 @@ export function initialCandidates(
       }
     }
     const possible = candidates.filter((value) => !origins.isAnothers(key, value));
-    // Rank values that are also written to the key last: a read may have seen that write instead.
+    // A value that is also written to this key is less likely to be the initial one, so sort it last.
     const isGiven = (value: unknown): number => Number(origins.wasGiven(key, value));
     return {
       key,
@@ -69,7 +66,10 @@ export function initialCandidates(
 
 type KeysByValue = Map<string, Set<string | null>>;
 
-/** Tracks, per value, the keys it was written to and the keys it was read from before that. Feed events in order. */
+/**
+ * Tracks the keys that each value was written to, and those it was read from before being written there. Feed events in
+ * order.
+ */
 class Origins {
   private readonly given: KeysByValue = new Map();
   private readonly unwritten: KeysByValue = new Map();
@@ -105,8 +105,7 @@ class Origins {
   }
 
   /**
-   * Flags a candidate initial value that was read only after being written to another key, which suggests mixed-up
-   * keys. It is rejected unless it is also written to this key.
+   * Flags a candidate initial value that was first written to another key, which suggests that the store mixed up keys.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
@@ -128,7 +127,7 @@ const OWN: ReadonlySet<RecordedModel> = new Set([
   'cas-strict',
 ]);
 
-/** The other models start as nil. */
+/** The initial state of each model. Unlisted models start as nil. */
 const EMPTY_STATE: Partial<Record<RecordedModel, unknown>> = {
   'kv-append': '',
   counter: 0,
@@ -143,8 +142,8 @@ const EMPTY_STATE: Partial<Record<RecordedModel, unknown>> = {
 };
 
 /**
- * Candidate initial values of a register, in order: values seen by operations invoked before any write completed,
- * then nil, then values expected by an early cas that may have succeeded.
+ * A register's candidate initial values, likeliest first: values read before any write completed, nil, then values that
+ * an early cas expected.
  */
 function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   const changed = new Set<string | null>();
@@ -171,7 +170,7 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   return [...all.values()];
 }
 
-/** JSON of the values that only failed writes carried. No read may see these, even as the initial value. */
+/** The values (as JSON) that only failed writes tried to write. These are never candidate initial values. */
 function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();
@@ -183,7 +182,7 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // A failed cas does not count: it may have failed because its new value was already there.
+    // Ignore the new value of a failed cas: the cas may have failed because the register already held it.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
@@ -221,8 +220,8 @@ interface Transfer {
 }
 
 /**
- * Candidate initial balances: the first read, minus all earlier transfers and each subset of the concurrent ones.
- * With too many of those, returns [null], and the check starts from the first read.
+ * Candidate initial balances: the first read with earlier transfers, and each subset of concurrent ones, undone.
+ * Returns [null] if too many are concurrent.
  */
 function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');

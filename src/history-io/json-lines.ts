@@ -36,10 +36,7 @@ export class JsonLines implements Notation {
   /** True if the lines are items of one JSON array. */
   private isList = false;
   private readonly operations = new PorcupineHistory(this.loose);
-  /**
-   * The error for the first unparsable line. That line may have held an event, so a history given as one event per
-   * line is then discarded.
-   */
+  /** The error for the first unparsable line. It invalidates a one-event-per-line history, which may lack an event. */
   private unread: ReadRecord | null = null;
 
   constructor(options: ReadOptions) {
@@ -90,7 +87,6 @@ export class JsonLines implements Notation {
   /** Strips a trailing comma and the enclosing array's brackets from a line. */
   private itemIn(text: string): string {
     if (this.empty && /^\s*\[/.test(text) && !isJson(text)) this.isList = true;
-    // Tolerate a trailing comma on each line.
     if (!this.isList) return text.replace(/,\s*$/, '');
     const item = text.replace(this.empty ? /^\s*\[/ : /^/, '').replace(/,\s*$/, '');
     if (isJson(item)) return item;
@@ -157,8 +153,7 @@ export class JsonLines implements Notation {
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;
-    // A list of events with no id or model is in Jepsen's format, whose values may be [key, value] pairs, so leave
-    // `independent` to be detected.
+    // Without an id or model this is Jepsen's format, so auto-detect whether values are [key, value] pairs.
     const independent = 'id' in fields || isDeclared ? false : undefined;
     const said = { id, model: asked ?? model, init: begun, independent, isDeclared };
     try {

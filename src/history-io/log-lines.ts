@@ -14,10 +14,7 @@ import type { Notation, ReadOptions, ReadRecord } from './record.ts';
 const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+(.*))?$/;
 /** Matches lines that look like Jepsen events, even if malformed. */
 const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
-/**
- * Matches a line in Porcupine's log format, which unlike Jepsen's has no timestamp. The format matters because
- * Porcupine's models treat a failed cas more strictly.
- */
+/** Matches a Porcupine log line, which has no timestamp. Porcupine treats a failed cas more strictly than Jepsen. */
 const PORCUPINES = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
 

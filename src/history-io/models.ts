@@ -107,10 +107,7 @@ export const isTransaction = (value: unknown): value is readonly Step[] =>
   value.length > 0 &&
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
-/**
- * Returns null if the event fits the model. Otherwise returns `expected`: the value shape required, or null if the
- * model lacks this operation.
- */
+/** Returns null if the event fits the model, else the expected value shape (null for an unknown operation). */
 export function misfit(
   model: RecordedModel,
   { type, f, value }: RecordedEvent,
@@ -122,7 +119,6 @@ export function misfit(
   return FITS[expected](value) ? null : { expected };
 }
 
-/** Returns the expected shape if `init` is not a valid initial state for the model, otherwise null. */
 export function misfitFirst(model: RecordedModel, init: unknown): ValueShape | null {
   const expected = FIRST[model] ?? 'anything';
   return FITS[expected](init) ? null : expected;
@@ -131,10 +127,7 @@ export function misfitFirst(model: RecordedModel, init: unknown): ValueShape | n
 /** The history's source format. Tools give the same operation names different meanings. */
 export type HistoryFormat = 'jsonl' | 'edn' | 'log';
 
-/**
- * Infers the model from step names. Elle uses `r` and `w`, and nil is the initial value. Knossos uses `read` and
- * `write`, and nil means unknown.
- */
+/** Infers the model from micro-operation names: Elle uses `r` and `w`, Knossos `read` and `write`. */
 function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
   const steps = events.flatMap(({ value }) => {
     const whole = withWholeSteps(value);
@@ -159,7 +152,7 @@ export function inferModel(events: readonly RecordedEvent[], origin: HistoryForm
   if (used.has('add')) return answers.some(({ value }) => isNumber(value)) ? 'counter' : 'set';
   if (answers.some(({ value }) => isMap(value))) return 'bank';
   if (origin === 'log') return 'cas-strict';
-  // In Jepsen's register model, a read of nil has an unknown result.
+  // A nil read in an EDN history suggests Jepsen's register model, where nil means an unknown result.
   const nil = origin === 'edn' && answers.some(({ value }) => value === null);
   return used.has('cas') || nil ? 'cas-jepsen' : 'register';
 }

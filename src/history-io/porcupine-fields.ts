@@ -1,7 +1,6 @@
 /**
- * Parses the `Input` and `Output` of a Porcupine operation. These are user-defined, so only the shapes of
- * Porcupine's key-value example and MIT 6.5840's labs are supported, plus common status names. Any other field or
- * status produces a warning.
+ * Parses a Porcupine operation's user-defined `Input` and `Output`. Supports the shapes of Porcupine's key-value
+ * example and MIT 6.5840's labs, and warns of other fields.
  */
 import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 import { httpStatusOf, isErrorText, statusOf } from './status.ts';
@@ -78,8 +77,7 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // A read with a value, or a write without one, means that this file's operation codes differ from those in
-  // Porcupine's example.
+  // A read with a value, or a write without one, shows that the operation codes differ from Porcupine's example.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -98,14 +96,11 @@ export interface Answer {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
-  /**
-   * Set if the status text is not recognized, so the outcome counts as unknown: the status to assume if the server did
-   * reply.
-   */
+  /** Set if the status text is unrecognized: the status to assume if that text is a real reply rather than a timeout. */
   readonly ifAnswered?: Status;
 }
 
-/** The status that true and false mean in each status field. */
+/** For each boolean status field, the status meant by true and by false. */
 const FLAGS = new Map<string, readonly [yes: Status, no: Status]>([
   ['ok', ['ok', 'fail']],
   ['success', ['ok', 'fail']],
@@ -137,8 +132,7 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Two flags are ambiguous: `found` on a write describes the old value, and `ok: false` on a read may mean "not
-    // found" or "no reply".
+    // Two boolean fields are ambiguous: `found` on a write, and `ok: false` on a read ("not found" or "no reply").
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -181,8 +175,7 @@ export function answerOf(
   const stated = [...Object.entries(fields), ...Object.entries(operationFields)].flatMap(
     ([name, value]) => statedBy(name, value, reads),
   );
-  // Treat a null output of a `get` as missing, since it may mean "not found" or "no reply". For a register read, null
-  // is a valid value.
+  // A `get` with null output may mean "not found" or "no reply", so treat its output as missing.
   const isMissing = reads && (output === undefined || (output === null && request.f === 'get'));
   if (isMissing && stated.length === 0) {
     stated.push({ text: 'output null', status: null, isFlag: false, isError: false });
@@ -191,8 +184,7 @@ export function answerOf(
   const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
-  // Recorders often omit an empty string, so a missing `Value` is an error only if the output has unknown fields
-  // that might hold it.
+  // Recorders often omit an empty `Value`, so its absence is an error only if an unknown field might hold it.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
     throw new RecordError('missing', line, { field: 'Output.Value' });
   }

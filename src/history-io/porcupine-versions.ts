@@ -53,8 +53,7 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
     const next = [value, version + 1];
     const pair = [stateAt(key, version), next];
     const cas = { f: 'cas', asked: pair, answered: pair };
-    // A failed write, which the checker ignores, stands in for an operation that had no effect. A failed cas would
-    // imply a version mismatch.
+    // Record a put that had no effect as a failed write, because a failed cas would assert a version mismatch.
     const nothing = { f: 'write', asked: next, answered: next, type: 'fail' } as const;
     switch (answer.status) {
       case 'ok':

@@ -32,7 +32,7 @@ const KINDS = new Map([
   ...['true', '1', 'return', 'returnevent'].map((name) => [name, true] as const),
 ]);
 
-/** Uses a bigint, because nanoseconds since 1970 exceed a number's precision. */
+/** A timestamp as whole and fractional parts. The bigint keeps nanoseconds since 1970 exact. */
 type Time = readonly [whole: bigint, rest: number];
 
 const compared = ([a, b]: Time, [c, d]: Time): number => (a < c ? -1 : a > c ? 1 : b - d);
@@ -127,8 +127,8 @@ export class PorcupineHistory {
     const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, from, to, callLine, line }, at) => {
       const { f, asked, type, answered } = translated[at]!;
-      // An operation of unknown outcome never ends. One that had no effect but lacks a return time can safely end
-      // at its call time.
+      // An operation of unknown outcome never ends. Any other without a return time had no effect, so it ends at its
+      // call.
       const end = type === 'info' ? null : (to ?? from);
       const about = {
         process: processes.take(client, from, end),

@@ -44,7 +44,7 @@ export interface RecordProblem {
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
-/** Internal to this folder: readers catch it and return a `broken` record. */
+/** Thrown only inside history-io: the parsers catch it and return a `broken` record. */
 export class RecordError extends Error {
   readonly problem: RecordProblem;
 

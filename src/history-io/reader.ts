@@ -1,7 +1,4 @@
-/**
- * Streams history files, so that callers can show progress, cancel, and check each history as it arrives. A
- * malformed history yields a `broken` record with its line; it is never skipped or partly checked.
- */
+/** Parses history files as streams. A malformed history yields a `broken` record, and is never partly checked. */
 import { EdnHistories } from './edn-histories.ts';
 import { JsonLines } from './json-lines.ts';
 import { LogLines } from './log-lines.ts';
@@ -73,14 +70,13 @@ class Unfenced implements Notation {
 
 const unfenced = (text: string): string => text.replace(/^[ \t]*(?:```|~~~).*$/gm, '');
 
-/** Matches the start of JSON. A comma-separated list of numbers or strings could also be EDN. */
+/** Matches text that starts like JSON rather than EDN, which also allows comma-separated lists. */
 const JSON_BEGINS = /^\s*(?:\{\s*["}]|\[[\s[]*(?:\{\s*"|(?:[-\d.]+|"[^"]*")\s*,\s*["\d{[-]))/;
 
-/** Matches an event or any other log line, since many may precede the first event. */
+/** Matches a Jepsen event or an ordinary log line, since many ordinary lines may precede the first event. */
 const LOGGED =
   /^(?:[^\r\n]*\s:(?:invoke|info)\s|(?:[\d\s:.,T+-]{10,}\S*\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 
-/** Detects the format from the start of the file. Returns null if it is not recognized. */
 export function formatOf(text: string): RecordFormat | null {
   if (JSON_BEGINS.test(text)) return 'jsonl';
   if (/^[\s,]*[{[(;#]/.test(text)) return 'edn';

@@ -1,7 +1,6 @@
 /**
- * Exports a run's client history for external checkers, one per service. Values are version ids: an update's ok carries
- * `[version read, version written]`, and a declined update becomes a read. CRDTs and payments go into a separate
- * `unchecked` history.
+ * Exports one client history per service for external checkers, with version ids as values. An update returns `[version
+ * read, version written]`; a declined one becomes a read. Non-register keys get a separate `unchecked` history.
  */
 import { INITIAL, isRegisterAt, readResultOf } from '../engine/index.ts';
 import type {
@@ -20,7 +19,7 @@ interface TimedEvent {
   readonly time: Micros;
 }
 
-/** The run's histories as file content. EDN uses Jepsen's transactions unless `updates` is set. */
+/** The run's histories as file content. In EDN, operations become Jepsen transactions unless `updates` is set. */
 export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
   const histories = runHistories(seen);
   return writeHistories(
@@ -29,7 +28,7 @@ export function runText(seen: ObservedRun, format: WrittenFormat, updates = fals
   );
 }
 
-/** Jepsen has no operations for non-registers, so `unchecked` histories are left as they are. */
+/** `unchecked` histories hold non-register operations, which Jepsen cannot express, so they are not converted. */
 const forJepsen = (history: TimedHistory): TimedHistory =>
   history.model === 'unchecked' ? history : asTransactions(history);
 
@@ -111,10 +110,7 @@ function historyOf(
   };
 }
 
-/**
- * Builds the invoke and completion events of an operation on a non-register key, with the actual change and value
- * instead of version ids.
- */
+/** Invoke and completion events for an operation on a non-register key, with real values instead of version ids. */
 function uncheckedEvents(record: OperationRecord, service: ServiceSettings): Events {
   const { op, process, outcome, reply } = record;
   const { key } = op;

@@ -1,7 +1,4 @@
-/**
- * A kernel observer that logs, in kernel order, protocol events and every message (its send, its end and the
- * message that caused it). Keeps only the time window that the caller asks for.
- */
+/** A simulation observer that logs protocol events and messages, in order, for a chosen time window. */
 import { followedBy, madeBy } from '../engine/index.ts';
 import type { Flight, Micros, NoteRecord, Observer, Simulation } from '../engine/index.ts';
 
@@ -13,10 +10,7 @@ export interface Passage {
   readonly ended: number;
   /** When the message was delivered, rejected or lost; Infinity while it is in flight. */
   readonly endedAt: Micros;
-  /**
-   * When the message began waiting at its receiver, because of a `hold` fault or a paused host; Infinity if it
-   * never did.
-   */
+  /** When the message began waiting at its receiver (held by a fault, or host paused); Infinity if never. */
   readonly waitsSince: Micros;
   /** Id of the message that caused this one. Null if there is none or it predates the log. */
   readonly after: number | null;
@@ -29,17 +23,14 @@ export interface LoggedNote extends NoteRecord {
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
-/**
- * True if the message reached its receiver. That includes a down or overloaded replica, which still rejects client
- * requests.
- */
+/** True if the message reached its receiver, even one that rejected it because it was down or overloaded. */
 export const reached = ({ flight: { fate, death } }: Passage): boolean =>
   fate === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
 /** One log is shared by all clones of a simulation, so only one clone may run at a time. `begin` selects which. */
 export class RunLog implements Observer {
   private readonly passagesById = new Map<number, Mutable<Passage>>();
-  /** Maps the id of the replica step that handled a message to that message's id. */
+  /** For each replica state transition (by id), the id of the message that triggered it. */
   private readonly steps = new Map<string, number>();
   private loggedNotes: LoggedNote[] = [];
   private order = 0;
@@ -77,7 +68,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // Remember the message, so that `stepped` can move its end time to when a busy replica actually handles it.
+    // Remember the message, so that `stepped` can set its end time to when the replica processes it.
     this.taken = flight.to >= 0 ? passage : null;
   }
 
@@ -90,10 +81,7 @@ export class RunLog implements Observer {
     this.end(flight, flight.death?.at ?? flight.dueAt);
   }
 
-  /**
-   * On a retransmission, logs the lost packet as a separate, ended entry. The message's own entry continues with the
-   * new packet.
-   */
+  /** On a retransmission, logs the lost packet as a separate entry; the message keeps its original entry. */
   resent(packet: Flight, message: Flight): void {
     const passage = this.passagesById.get(message.id);
     if (!passage) return;

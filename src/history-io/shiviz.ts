@@ -1,7 +1,4 @@
-/**
- * Exports messages and protocol events as a log for ShiViz, which draws space-time diagrams. Each event has a
- * process, a vector clock and a description. The file starts with the regex that parses it.
- */
+/** Exports a run's messages and protocol events, with vector clocks, for the space-time visualizer ShiViz. */
 import type { Simulation } from '../engine/index.ts';
 import { reached } from './run-log.ts';
 import type { RunLog } from './run-log.ts';

@@ -1,10 +1,7 @@
-/**
- * `absent`: the key did not exist. `mismatch`: wrong version. `unknown`: the operation may take effect at any
- * later time, or never.
- */
+/** `absent`: no such key. `mismatch`: wrong version. `unknown`: may take effect later, or never. */
 export type Status = 'ok' | 'fail' | 'absent' | 'mismatch' | 'unknown';
 
-/** MIT 6.5840 has OK, ErrNoKey, ErrVersion and ErrMaybe; Maelstrom has key-does-not-exist. */
+/** Status words, including those of MIT 6.5840's labs (ErrNoKey, ErrMaybe) and Maelstrom (key-does-not-exist). */
 const WORDS: readonly (readonly [Status, RegExp])[] = [
   ['ok', /^(|ok|success(ful)?|succeeded|committed|nil|null|none|noerror)$/],
   ['unknown', /timeout|timedout|deadline|^(err)?(maybe|unknown|indeterminate|info)$/],

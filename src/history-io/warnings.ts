@@ -1,4 +1,4 @@
-/** Warnings about what a verdict ignores or assumes, as a kind and parameters. The messages are in i18n/. */
+/** Warnings about what a history check ignored or assumed. Their text is in i18n/. */
 
 export type RecordWarningKind =
   | 'unread-field'

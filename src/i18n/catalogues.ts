@@ -2,17 +2,14 @@
 import type { ValueKind } from './datatypes/record.ts';
 import type { Language } from './load.ts';
 
-/**
- * A catalogue module. It exports its messages under the language's name, or as `about(kind)` if they depend on the data
- * type.
- */
+/** A translation module. It exports its messages by language name, or as `about(kind)` if they vary by data type. */
 type CatalogueFile<T> =
   | { readonly about: (kind: ValueKind) => T }
   | { readonly about?: never; readonly en: T }
   | { readonly about?: never; readonly hiLatn: T }
   | { readonly about?: never; readonly hi: T };
 
-/** The loader rejects if its import fails. The annotation lets a bundle drop the loaders that it does not use. */
+/** The `__NO_SIDE_EFFECTS__` annotation lets the bundler drop unused loaders. */
 /* @__NO_SIDE_EFFECTS__ */
 function catalogueLoader<T>(files: Readonly<Record<Language, () => Promise<CatalogueFile<T>>>>) {
   return async (language: Language, kind: ValueKind = 'rupees'): Promise<T> => {

@@ -1,7 +1,4 @@
-/**
- * The page's main catalogue in English, which defines the type of its translations. A message is a string or a
- * function of its parameters. `catalogues.ts` lists the catalogues that load on demand.
- */
+/** The app's main English messages, which define the type of the translations. `catalogues.ts` lists the rest. */
 import { en as places } from './page/places/en.ts';
 import { en as navigation } from './page/navigation/en.ts';
 import { en as opening } from './page/opening/en.ts';

@@ -1,7 +1,4 @@
-/**
- * Number formats shared by all three languages: Latin digits, leading rupee sign, lakh grouping, and a no-break
- * space before units.
- */
+/** Number formats for all languages: Latin digits, Indian digit grouping, and a no-break space before units. */
 const grouped = new Intl.NumberFormat('en-IN', { maximumFractionDigits: 0 });
 
 export function count(value: number): string {

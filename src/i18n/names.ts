@@ -12,10 +12,9 @@ export const shortPlaceName = (words: Messages, id: string): string =>
 export const homeName = (words: Messages, client: string, site: string): string =>
   Object.hasOwn(words.homes, client) ? nameOrId(words.homes, client) : placeName(words, site);
 export const fibreName = (words: Messages, id: string): string => nameOrId(words.fibres, id);
-/** Returns a named partition's display name, falling back to the site with the same id. */
 export const cutName = (words: Messages, id: string): string =>
   Object.hasOwn(words.cuts, id) ? nameOrId(words.cuts, id) : placeName(words, id);
-/** Names partition sides. An unnamed side's id is its sites joined with "+", and it is named by those sites. */
+/** Display name of partition sides. A side without a name is named after its sites, which its id joins with "+". */
 function sidesName(
   words: Messages,
   table: Readonly<Record<string, string>>,

@@ -12,7 +12,7 @@ export interface ProblemLike {
 /** Formats a field's number for display. `isTime` is true if the value is in microseconds. */
 export type Amount = (value: number, isTime: boolean) => string;
 
-/** Formats microseconds, keeping the decimals of a time that is not a whole number of milliseconds. */
+/** Formats microseconds without rounding to whole milliseconds. */
 export const exactTime = (micros: number): string =>
   micros % 1000 === 0 ? duration(micros) : `${micros / 1000}\u00a0ms`;
 

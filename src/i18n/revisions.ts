@@ -16,8 +16,7 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
   const isMigrated = replay['migrated'] === 1;
   const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // Omit "the replay is identical" for a run upgraded from an older revision: it may still diverge after the link's
-  // playhead.
+  // Do not call a migrated run's replay identical: it may still diverge after the link's playhead.
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,

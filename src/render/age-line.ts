@@ -1,7 +1,4 @@
-/**
- * Height in pixels of the line below a replica's value label that shows the value's age. `letterIn` gives its font
- * size.
- */
+/** Height in pixels of the text line that shows a replica value's age on the map. */
 export const ageLine = (unit: number, presenting: boolean): number =>
   1.3 * Math.max(12, (presenting ? 1.1 : 0.76) * unit);
 

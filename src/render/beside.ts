@@ -15,7 +15,7 @@ const shared = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-/** Returns the centre for a label below, above, right or left of `thing`: the first position that overlaps it least. */
+/** Centre for a label of size `plate`, placed on the side of `thing` where it overlaps `thing` least. */
 export function beside(thing: Rect, plate: ViewportSize, viewport: ViewportSize): Point {
   const { width, height } = plate;
   const { x, y } = centreOf(thing);

@@ -1,4 +1,4 @@
-/** A network link as drawn on the map: a sampled curve. Positions are in per mille of its length from end a. */
+/** A network link drawn as a sampled curve. Positions on it are in thousandths of its length from end `a`. */
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
 import type { Point } from './geometry.ts';
 
@@ -15,10 +15,7 @@ export interface CableCurve {
 
 const SEGMENTS = 40;
 
-/**
- * Returns a quadratic curve between two nodes. `bow` is the control point's sideways offset, as a fraction of
- * their distance.
- */
+/** A quadratic curve between two nodes. `bow` offsets its control point sideways, as a fraction of their distance. */
 export const bowedCable = (
   fibre: string,
   ends: { readonly a: string; readonly b: string },

@@ -1,7 +1,4 @@
-/**
- * Moves a sign (a replica's value label on the map) to another side of its node if it would cover something or lie
- * under an overlay.
- */
+/** Moves a replica's value label ("sign") to another side of its node if it would cover or be covered by something. */
 import type { SignSpot } from '../atlas/mumbai.ts';
 import { contains, distance, grown, holds, overlaps, squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
@@ -19,10 +16,7 @@ export type Surroundings = Pick<
   'width' | 'height' | 'unit' | 'gap' | 'nodes' | 'cables' | 'people' | 'overlays'
 >;
 
-/**
- * Returns a function that counts the objects a rectangle covers (plus one if it leaves the viewport) and the
- * cables it crosses.
- */
+/** Returns a function that counts a rectangle's collisions with map objects, the viewport edge and cables. */
 export function clashesOf({ width, height, unit, nodes, cables, people, overlays }: Surroundings) {
   const viewport = { x: 0, y: 0, width, height };
   const things = [
@@ -41,7 +35,7 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
 /** Cables shorter than this many drawing units join the hosts of one city. */
 const LONG_CABLE = 4;
 
-/** How many long cables have their middle, where a scripted cut is drawn, under the rectangle. */
+/** Counts the inter-city cables whose midpoint, where a scripted cut is drawn, lies under `rect`. */
 export const cutsUnder = (rect: Rect, { cables, unit }: Surroundings): number =>
   cables.filter(
     ({ points }) =>
@@ -53,7 +47,7 @@ const sharedArea = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-/** The share of a sign that cannot be read: outside the viewport, under an overlay, or shared with another sign. */
+/** The fraction of the label `rect` that is outside the viewport, or covered by an overlay or another label. */
 export function buriedShare(
   rect: Rect,
   { width, height, overlays }: Surroundings,
@@ -65,17 +59,14 @@ export function buriedShare(
   return [...overlays, ...others].reduce((sum, one) => sum + sharedArea(rect, one), outside) / area;
 }
 
-/** Placement penalties, relative to a cost of 1 per step away from the default position. */
+/** Penalties for a label position. Each later candidate position costs 1 more than the previous. */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
-/**
- * Maximum number of placement passes. Several are needed because moving one label can obstruct a label placed
- * earlier.
- */
+/** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */
 const ROUNDS = 4;
 
 const DISTANCES = [0, 1.6, 3.2, 4.8];
 
-/** Well above or below the node's level, for a sign that is unreadable where it is. */
+/** Fallback positions far above or below the node, for a value label that would otherwise be hidden. */
 const FAR_SPOTS = DISTANCES.flatMap((out) =>
   [-2.4, 2.4, -3.6, 3.6].flatMap((dy): SignSpot[] => [
     { side: 'west', dx: -out, dy },
@@ -83,10 +74,7 @@ const FAR_SPOTS = DISTANCES.flatMap((out) =>
   ]),
 );
 
-/**
- * Candidate positions for a value label around its node, nearest first. Offsets and the label's `width` are in
- * drawing units.
- */
+/** Candidate positions for a label around its node, nearest first. Lengths are in drawing units. */
 const spotsAround = (width: number): readonly SignSpot[] =>
   DISTANCES.flatMap((out) => [
     ...[0, -1.2, 1.2].flatMap((dy): SignSpot[] => [

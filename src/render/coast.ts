@@ -28,7 +28,7 @@ export const smoothedLine = (line: readonly Point[], rounds: number): Point[] =>
 export const clockwise = (ring: readonly Point[]): Point[] =>
   signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
 
-/** Sutherland-Hodgman against one border; `side` is positive inside. */
+/** Clips a ring to one half-plane (Sutherland-Hodgman). `side` is positive for points inside. */
 const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] =>
   ring.flatMap((p, i) => {
     const before = ring[(i + ring.length - 1) % ring.length] ?? p;

@@ -27,8 +27,7 @@ const LATTICE: readonly Point[] = Array.from({ length: (2 * RINGS + 1) ** 2 }, (
 }).toSorted((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
 
 /**
- * Places a symbol for each background client near its node. `counts` is clients per node; `taken` holds areas to
- * avoid, besides the replicas' value labels.
+ * Places background clients' symbols near their nodes, avoiding value labels and `taken`. `counts` is clients per node.
  */
 export function crowdSpots(
   layout: MapLayout,
@@ -72,10 +71,7 @@ export function crowdSpots(
   return { radius, spots };
 }
 
-/**
- * Returns the SVG path of a background client's symbol: a cross if its last request was refused, a triangle if the
- * outcome is unknown, a dash if it was declined, otherwise a disc.
- */
+/** SVG path for a background client: a cross (refused), triangle (unknown), dash (declined) or disc. */
 export function clientMark(outcome: ClientOutcome, at: Point, radius: number): string {
   const short = (n: number): number => Math.round(10 * n) / 10;
   const [x, y, r, arm] = [short(at.x), short(at.y), short(radius), short(1.6 * radius)];

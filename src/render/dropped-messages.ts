@@ -12,10 +12,7 @@ export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly
 const opacityAt = (age: number): number =>
   age < APPEAR ? age / APPEAR : age < HOLD ? 1 : Math.max(0, 1 - (age - HOLD) / FADE);
 
-/**
- * Records a frame's dropped messages and returns the crosses to paint for them at wall time `now` (ms), the newest
- * per cable. A cross stays in later frames until it fades, and does not reappear after that.
- */
+/** Records newly dropped messages and returns the crosses still visible at wall time `now` (ms), one per cable. */
 export const crossesAt = (
   dropped: DroppedMessageMarks,
   dots: readonly DotModel[],

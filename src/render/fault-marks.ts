@@ -4,10 +4,7 @@ import { distance, grown, overlaps, pathOf } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
-/**
- * Radius of the draggable storm that makes links lossy, in drawing units. Capped at STORM_SHARE of the viewport's
- * shorter side.
- */
+/** Radius, in drawing units, of the storm that users drag over links to make them lossy. */
 const STORM_UNITS = 5;
 const STORM_SHARE = 0.16;
 
@@ -54,10 +51,7 @@ export const chevron = (
   return pathOf([wing(-0.42), moved({ x, y }, 0.25 * unit, 0, turned), wing(0.42)]);
 };
 
-/**
- * Returns the path of the symbol at a faulty link's receiving end: a cross if messages are blocked, two bars if
- * they are held.
- */
+/** SVG path of the symbol at a faulty link's receiver: a cross if messages are blocked, two bars if held. */
 export const stopMark = (
   route: CableCurve,
   where: number,
@@ -74,9 +68,9 @@ export const stopMark = (
   return bar(-0.5 * r) + bar(0.5 * r);
 };
 
-/** Candidate label positions on a cable, in per mille. The first free one wins, else the first. */
+/** Candidate label positions along a cable, in per mille, best first. */
 const PLACES = [500, 420, 580, 340, 660, 260, 740] as const;
-/** Label positions for a cable with a one-way fault, whose middle is taken by the chevrons that show the direction. */
+/** Off-centre label positions (per mille) for a cable whose middle shows a one-way fault's arrows. */
 const ASIDE = [320, 680, 250, 750] as const;
 
 export const plateOn = (

@@ -1,10 +1,7 @@
 import { overlaps } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
-/**
- * An object whose size in pixels is independent of the map's scale: a node, a replica's value label or a client's
- * pin.
- */
+/** A map object that keeps its pixel size at any scale: a node, a value label or a client's pin. */
 export interface Marker {
   /** The marker's anchor on the projected plane. */
   readonly at: Point;
@@ -22,14 +19,11 @@ export interface MapFit {
   readonly shift: Point;
 }
 
-/**
- * To keep replicas' value labels in their default positions, the network may be drawn smaller, but not below this
- * fraction of its full size.
- */
+/** The smallest scale factor to which the network may shrink so that value labels keep their default positions. */
 const LEAST_FOR_SIGNS = 0.55;
 /** Further scale factors tried, in order, to keep markers clear of overlays. */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
-/** Positions tried within the spare space, as fractions, centre first. */
+/** Candidate placements of the network within the spare space, as fractions of it, centre first. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
 const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
   (a, b) => Math.hypot(a.x - 0.5, a.y - 0.5) - Math.hypot(b.x - 0.5, b.y - 0.5),
@@ -67,10 +61,7 @@ function largestScale(markers: readonly Marker[], area: Rect): number {
   return fits;
 }
 
-/**
- * Returns the largest scale and shift that fit the markers in `area` with none under an overlay, or else the one
- * that hides the fewest.
- */
+/** The largest fit of the markers in `area` with none under an overlay, or else the fit that hides the fewest. */
 export function fitMarkers(
   markers: readonly Marker[],
   area: Rect,

@@ -1,7 +1,4 @@
-/**
- * A piece of the split-flap display that shows a replica's value: one digit in its own cell, or a unit word in
- * smaller letters.
- */
+/** Part of a replica's value as drawn on its split-flap display: one digit, or a unit word. */
 import { textWidth } from './text-width.ts';
 
 export interface Piece {

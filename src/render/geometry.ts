@@ -47,7 +47,6 @@ export const contains = (outer: Rect, inner: Rect): boolean =>
 export const holds = (r: Rect, p: Point): boolean =>
   p.x >= r.x && p.x <= r.x + r.width && p.y >= r.y && p.y <= r.y + r.height;
 
-/** Shortest distance from a point to a rectangle, 0 inside. */
 export const distanceToRect = (p: Point, r: Rect): number =>
   Math.hypot(
     Math.max(r.x - p.x, 0, p.x - r.x - r.width),
@@ -57,10 +56,7 @@ export const distanceToRect = (p: Point, r: Rect): number =>
 const turn = (a: Point, b: Point, c: Point): number =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
-/**
- * Returns where segment pq crosses segment ab, as a fraction along ab, or null. Both are half-open, so a polyline
- * that passes through another's vertex counts once.
- */
+/** Where segment pq crosses ab, as a fraction of ab, or null. Segments are half-open, so a shared vertex counts once. */
 export const segmentCrossing = (p: Point, q: Point, a: Point, b: Point): number | null => {
   const fromA = turn(p, q, a);
   const fromB = turn(p, q, b);

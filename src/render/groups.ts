@@ -32,10 +32,7 @@ export const connectedComponents = (
   return found;
 };
 
-/**
- * Turns connected components into partition sides for a cut's preview, each with a name and a fill pattern: plain for
- * the largest, else stripes or dots.
- */
+/** Gives each connected component a name and a fill pattern, for previewing a cut. The largest is plain. */
 export const defaultGroups = (
   parts: readonly (readonly string[])[],
   nameOf: (host: string) => string,
@@ -49,10 +46,7 @@ export const defaultGroups = (
   }));
 };
 
-/**
- * Adds each junction (a node without a replica) to the group that it is still connected to. Returns `groups`
- * itself if there are no junctions.
- */
+/** Adds each node without a replica to the group that it is still connected to. */
 export const withJunctions = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   nodes: readonly string[],

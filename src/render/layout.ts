@@ -35,9 +35,9 @@ export interface SignText {
   readonly lamps?: number;
   /** True if the value label has an extra line for the age of its value. */
   readonly aged?: boolean;
-  /** Text of the value label's extra line, if the label must be wide enough to fit it. */
+  /** Text of the value label's extra line, for which the label reserves width. */
   readonly note?: string;
-  /** The longest text that the leader badge beside this label may show. If undefined, the badge is only a flag icon. */
+  /** The longest text of the leader badge beside this label. Undefined means an icon-only badge. */
   readonly tag?: string;
   /** Set if the label ends with status lines: their number, and the longest text to reserve space for. */
   readonly status?: { readonly lines: number; readonly room: string };
@@ -67,7 +67,7 @@ export interface Outline {
 export interface LandShape extends Outline {
   readonly id: string;
   readonly kind: LandRing['kind'];
-  /** The hosts that belong to this landmass. During a partition it is shaded in the patterns of their sides. */
+  /** The hosts on this landmass. During a partition, their sides determine its shading. */
   readonly hosts: readonly string[];
 }
 
@@ -103,21 +103,18 @@ export interface MapLayout extends ViewportSize {
   readonly origin: Point;
   /** Minimum distance between two labels. */
   readonly gap: number;
-  /** Parts of the viewport covered by other page elements. */
+  /** Parts of the viewport that other UI elements cover. */
   readonly overlays: readonly Rect[];
 }
 
 const PHONE_UNIT = 13.8;
-/**
- * Minimum size in pixels of the map's length unit when several maps share a projector, so that amounts are legible from
- * a distance.
- */
+/** Minimum drawing unit in pixels when several maps share a projector, to keep values legible from afar. */
 const PART_UNIT = 17;
 
 /** True in presenter view; `part` if the map shares that view with other maps. */
 export type PresenterScale = boolean | 'part';
 
-/** Returns a label's font size in pixels. `usual` is in drawing units; presenter view uses one larger size. */
+/** A label's font size in pixels, given its `usual` size in drawing units. Presenter view uses a larger one. */
 export const plateType = (
   { room: presenter, unit }: Pick<MapLayout, 'room' | 'unit'>,
   usual: number,
@@ -150,10 +147,7 @@ const MARGINS = { wide: { x: 1.2, y: 2 }, phone: { x: 0.4, y: 0.15 }, bare: { x:
 
 type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
 
-/**
- * Returns a projection that fits the network (nodes, cables, clients and value labels) into the viewport, rather
- * than the land.
- */
+/** A projection that fits the network and its labels, rather than the land, into the viewport. */
 const fitProjection = (
   atlas: MapAtlas,
   signs: Spotted,
@@ -211,7 +205,7 @@ export const tagWidth = (layout: Pick<MapLayout, 'room' | 'unit'>, text = ''): n
 /** Coastline points closer than this many pixels are merged. */
 export const COAST_GAP = 1.5;
 
-/** Returns the clip rectangle for land: slightly larger than the viewport, so that clipped edges are not visible. */
+/** The clip rectangle for land: slightly larger than the viewport, so that clipped edges are hidden. */
 export const frameOf = ({ width, height }: ViewportSize): Rect => ({
   x: -24,
   y: -24,
@@ -253,10 +247,7 @@ const seaNameSpot = (nodes: Readonly<Record<string, Point>>, unit: number): Poin
   return north && south ? { x: 1.4 * unit, y: (north.y + south.y) / 2 } : null;
 };
 
-/**
- * On a phone, a map with a height-to-width ratio below this uses its alternative label positions (`low`), if it has
- * any.
- */
+/** On a phone, a map whose height-to-width ratio is below this uses its alternative label positions. */
 const LOW = 0.8;
 
 function arrange(
@@ -271,8 +262,7 @@ function arrange(
   }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
 ) {
   const gap = kind === 'phone' ? 4 : 8;
-  // In presenter view, do not enlarge the labels of a single small map: they would be truncated or end up on the
-  // wrong side.
+  // Presenter view enlarges labels, except on a single small map, where they would not fit.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
   const spotted = texts.flatMap((text) => {
@@ -311,8 +301,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Count the labels whose button, which spans the label and its node, has another node over its centre, where
-  // assistive tools click.
+  // Find labels whose button has another node over its centre, which is where assistive tools click.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
@@ -333,10 +322,7 @@ function arrange(
 /** Factors by which the map's labels are shrunk, tried in turn while they still cover something. */
 const SMALLER = [0.92, 0.84, 0.76, 0.68];
 
-/**
- * Lays out the map. The result is deterministic, because text widths are generous estimates rather than
- * measurements.
- */
+/** Lays out the map deterministically, using estimated rather than measured text widths. */
 export const layOut = (
   drawn: MapAtlas,
   size: ViewportSize,

@@ -19,10 +19,7 @@ export interface SignModel {
   readonly tagRoom?: string;
   /** The replicas of one site that share this value label, each with a status light. Undefined for a single replica. */
   readonly copies?: readonly SignModel[];
-  /**
-   * Text used to size the label when `value` is a word such as "differ", so that it is as wide as labels that show
-   * amounts.
-   */
+  /** Placeholder text that sets the label's width when `value` is a word such as "differ" instead of an amount. */
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
@@ -34,23 +31,23 @@ export interface SignModel {
     readonly brief?: StatusLines;
     /** When replicas share a label, it shows the status of the one with the highest rank. */
     readonly rank: number;
-    /** How full the follower's lag gauge is, up to 1. Absent if it is not behind. */
+    /** The follower's replication lag as a gauge level from 0 to 1. Absent if it is not behind. */
     readonly lag?: number;
   };
   /** True if this replica is one of several simultaneous primaries (split brain). */
   readonly isRival?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
-  /** True if `value` counts unfinished multi-step payments. On a shared label, any stored value takes precedence. */
+  /** True if `value` is a count of unfinished multi-step payments rather than a stored value. */
   readonly isFlow?: boolean;
   /** The text to show if the displayed service cannot reach this host; otherwise undefined. */
   readonly cutOff?: string;
   readonly isNegative?: boolean;
   /** True if the replica is missing an acknowledged write. Drawn as a folded corner. */
   readonly stale: boolean;
-  /** One full sentence for assistive technology. */
+  /** The accessible name, as one full sentence. */
   readonly label: string;
-  /** True if the replica whose value label is hovered or focused cannot reach this replica. */
+  /** True if the hovered or focused replica cannot reach this one. */
   readonly dimmed: boolean;
 }
 
@@ -89,10 +86,7 @@ export interface ChipModel {
   readonly short: string;
   /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
   readonly statement: Statement | null;
-  /**
-   * The longest possible `statement`. Space is reserved for it, so that the side's label does not move when the
-   * text changes.
-   */
+  /** The longest possible `statement`. Reserving space for it keeps the label still when the text changes. */
   readonly room: Statement;
   readonly hosts: readonly string[];
 }
@@ -114,7 +108,7 @@ export interface DotModel {
 
 export interface MapModel {
   readonly signs: readonly SignModel[];
-  /** The lag gauge of each follower that is behind, by node. A small map has no sign for some of them. */
+  /** Lag gauge level of each lagging follower, by node. Separate from `signs`, since a small map omits some labels. */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];
   readonly people: readonly PersonModel[];

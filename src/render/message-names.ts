@@ -4,10 +4,10 @@ import type { DotModel } from './map-model.ts';
 const LEAST_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
-/** For each name on screen: its message at the last known position, and when it first appeared. */
+/** For each message name on screen: the message's last known position, and when the name appeared. */
 export type NamesShown = Map<string, { readonly dot: DotModel; readonly since: number }>;
 
-/** Updates `shown` to wall time `now`, and returns the messages to name: at most `most`, no name twice. */
+/** Updates `shown` to wall time `now`, and returns up to `most` messages to label, each with a different name. */
 export function namedAt(
   shown: NamesShown,
   dots: readonly DotModel[],
@@ -20,7 +20,7 @@ export function namedAt(
     if (moved) shown.set(name, { dot: moved, since });
     else if (now - since > LEAST_MS) shown.delete(name);
   }
-  // Name heartbeats and background traffic only while no user-triggered message is in flight.
+  // Label background messages, such as heartbeats, only while no user-triggered message is in flight.
   const isBusy = dots.some(({ weight, died }) => weight !== 'background' && !died);
   for (const [name, { dot }] of shown)
     if (isBusy && dot.weight === 'background') shown.delete(name);

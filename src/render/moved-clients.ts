@@ -2,15 +2,12 @@ import { distance, distanceToRect, holds } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
-/**
- * Distance from a node to the centre of a moved client's pin (FAR), and the free space wanted around that pin
- * (CLEAR), in drawing units.
- */
+/** In drawing units: a moved client's distance from its node (FAR), and the free space around it (CLEAR). */
 const FAR = 2.1;
 const CLEAR = 1.1;
 const DIRECTIONS = 16;
 
-/** Returns the distance from `at` to the nearest obstacle, capped at the clearance. */
+/** Distance from `at` to the nearest obstacle, capped at `CLEAR`. */
 function clearanceAt(layout: MapLayout, others: readonly PersonSpot[], at: Point): number {
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
   if (!holds(viewport, at)) return -Infinity;
@@ -44,7 +41,7 @@ export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, s
     );
     settled.push({ client: spot.client, foot, pin: best });
   }
-  // Keep the clients' original order, on which React keys and the lines from map markers to phone screens depend.
+  // Keep the clients' original order, since React keys and the lines to their phone screens depend on it.
   return {
     ...layout,
     people: layout.people.map(({ client }) => settled.find((spot) => spot.client === client)!),

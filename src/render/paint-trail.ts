@@ -10,10 +10,7 @@ const tooth = (n: number): number => {
 
 const TOOTH_EVERY = 9;
 
-/**
- * Paints the line that the user drags to cut links, like a tear in paper: thin at its start, with a ring under the
- * pointer.
- */
+/** Paints the line that the user drags to cut links, styled as a tear in paper. */
 export const paintTrail = (
   ctx: PaintContext,
   line: readonly Point[],

@@ -1,4 +1,4 @@
-/** No DOM access, so that painting could run in a worker. A message's shape shows its kind, its size its importance. */
+/** Paints messages on a canvas, without DOM access. A message's shape shows its kind, its size its importance. */
 import { pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
@@ -64,10 +64,7 @@ export interface Routes {
   readonly legs: ReadonlyMap<string, readonly Point[]>;
 }
 
-/**
- * Builds the paths along which messages are drawn. A client's access path runs from its pin, via the point that
- * the pin marks, to the nearest node.
- */
+/** Builds the paths along which messages are drawn: the cables, and each client's path to its nearest node. */
 export const routesOf = (layout: MapLayout): Routes => ({
   cables: new Map(layout.cables.map((cable) => [cable.fibre, cable])),
   legs: new Map(
@@ -309,10 +306,7 @@ const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Pal
   ctx.restore();
 };
 
-/**
- * Paints one frame's messages without clearing the canvas: more important ones on top, and the crosses of dropped
- * messages above all.
- */
+/** Paints one frame's messages, least important first. Does not clear the canvas. */
 export const paintMessages = (
   ctx: PaintContext,
   layout: MapLayout,
@@ -342,8 +336,7 @@ export const paintMessages = (
     const at = messagePosition(routes, death.dot);
     if (at !== null) paintDeath(ctx, layout.unit, at, death, palette);
   }
-  // Skip the labels of moving messages on a small map in presenter view: there is no room, and the client list shows
-  // the same text.
+  // On a small map in presenter view, skip message labels: there is no room, and the client list repeats them.
   if (layout.room && layout.kind === 'phone') return;
   for (const dot of frame.named ?? []) {
     const at = messagePosition(routes, dot);

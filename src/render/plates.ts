@@ -1,7 +1,4 @@
-/**
- * Places the labels over the map: a "chip" that names each partition side, the quorum counter, and the bubble that
- * previews a cut.
- */
+/** Places the map's floating labels: partition side names ("chips"), the quorum counter and the cut preview. */
 import type { Point, Rect } from './geometry.ts';
 import {
   centreOf,
@@ -22,9 +19,9 @@ import { textWidth } from './text-width.ts';
 export interface PlacedChip {
   readonly chip: ChipModel;
   readonly rect: Rect;
-  /** The text that says what this partition side can do. Null if it does not fit; the page's caption then shows it. */
+  /** Text on what this partition side can do. Null if it does not fit, in which case the caption shows it. */
   readonly statement: string | null;
-  /** Where on the side's label its replica count is written. */
+  /** Position of the replica count within the partition side's label. */
   readonly copies: ChipForm['copies'];
   /** True if the label did not fit near its own partition side, and so may seem to describe another. */
   readonly astray: boolean;
@@ -56,10 +53,7 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
   inset: 0.55 * layout.unit,
 });
 
-/**
- * Layout of a partition side's label: where its replica count goes, and whether the text on what that side can do is
- * full, brief or omitted.
- */
+/** A layout for a partition side's label: its replica count's position, and the length of its status text. */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
   readonly states: keyof Statement | null;
@@ -128,10 +122,7 @@ interface FoundForm {
   readonly rect: Rect;
 }
 
-/**
- * Splits the positions of nodes and value labels into those on this label's partition side and those on other
- * sides.
- */
+/** Splits node and label positions into those on the chip's partition side (`own`) and the rest (`foreign`). */
 const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'own' | 'foreign'> => {
   const boards = layout.signs.map(({ host, rect }) => [host, centreOf(rect)] as const);
   const points = [...Object.entries(layout.nodes), ...boards];
@@ -143,22 +134,13 @@ const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'ow
 const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
   middleOf(hosts.flatMap((host) => layout.nodes[host] ?? []));
 
-/**
- * On a phone screen, the maximum distance in drawing units from a partition side to its label. Beyond it, a
- * smaller label is tried.
- */
+/** On phones, the maximum distance in drawing units from a partition side to its label. */
 const CHIP_REACH = 4;
 
-/**
- * How far a partition side's label is pushed away from the other sides, as a fraction of the distance between the
- * sides.
- */
+/** How far a partition side's label is pushed away from other sides, as a fraction of the distance to them. */
 const LEAN = 0.2;
 
-/**
- * Places a partition side's label near that side, trying smaller layouts in turn, and finally anywhere that has
- * room.
- */
+/** Places a partition side's label near that side, trying ever smaller layouts, or else anywhere it fits. */
 const placeChip = (
   layout: MapLayout,
   chip: ChipModel,
@@ -182,16 +164,14 @@ const placeChip = (
     [found] = look(form, beside);
     if (found) break;
   }
-  // If the side's name does not fit nearby, show only its replica count; the label's fill pattern still identifies
-  // the side.
+  // If the partition side's name does not fit, show only its replica count; the fill pattern identifies the side.
   const unnamed = (found || chip.short === '' ? [] : [chip.copies, chip.short]).flatMap((name) =>
     placeChip(layout, { ...chip, name, short: '' }, FORMS.slice(-1), find),
   );
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // Distance of a candidate label position from its partition side, rounded so that among similarly near positions the
-  // one with more text wins.
+  // Round the label's distance from its partition side, so that among near-equal positions the fuller text wins.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -208,20 +188,14 @@ const placeChip = (
   return [{ chip, rect: { ...rect, height }, statement, copies: now.copies, astray }];
 };
 
-/**
- * True if the labels of two partition sides are in the opposite order, horizontally or vertically, to the sides
- * themselves.
- */
+/** True if two labels are in the opposite order, horizontally or vertically, to their partition sides. */
 const crossed = (layout: MapLayout, a: PlacedChip, b: PlacedChip): boolean => {
   const [from, to] = [placeOf(layout, a.chip), placeOf(layout, b.chip)];
   const [x, y] = [to.x - from.x, to.y - from.y];
   return Math.abs(y) > Math.abs(x) ? y * (b.rect.y - a.rect.y) < 0 : x * (b.rect.x - a.rect.x) < 0;
 };
 
-/**
- * If any partition side's label needs the brief wording, all use it, since different wording would suggest a
- * different meaning.
- */
+/** If any partition side's label needs the brief wording, all use it, so that they read consistently. */
 const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
   chips.some(({ chip, statement }) => statement && statement !== chip.statement?.full)
     ? chips.map((placed) => ({
@@ -230,15 +204,12 @@ const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
       }))
     : chips;
 
-/**
- * Maximum distance from the quorum counter to its host, in drawing units. Further away it would seem to belong to
- * another host.
- */
+/** Maximum distance in drawing units from the quorum counter to its host, so that it is clear whose it is. */
 const COUNTER_REACH = 6;
 
 /**
- * Places a label beside each partition side, and the quorum counter beside its host, avoiding the `reserved` areas. The
- * counter is dropped if it fits only by shortening those labels.
+ * Places the partition side labels and the quorum counter outside `reserved`. The counter is dropped if it would
+ * shorten a label.
  */
 export const placePlates = (
   layout: MapLayout,
@@ -297,8 +268,7 @@ export const placePlates = (
     if (isClear(first) && (layout.kind !== 'phone' || model.chips.length < 2)) return first;
     const best = better(first, place(counterFirst, model.chips.toReversed()));
     if (isClear(best)) return best;
-    // Prefer a short label next to its partition side to a full one far away; the replicas' status lights show the
-    // omitted information.
+    // Prefer a short label next to its partition side to a full one far away.
     return [model.chips, model.chips.toReversed()]
       .map((order) => place(counterFirst, order, true))
       .reduce(better, best);
@@ -317,10 +287,7 @@ export const placePlates = (
 /** Pixels between the pointer and the cut preview bubble above it. */
 const ABOVE = { mouse: 30, finger: 56 } as const;
 
-/**
- * Top left corner of the bubble that previews a cut. It goes above the pointer, or else where it hides the least
- * important things among cuts, value labels, nodes and clients.
- */
+/** Top left corner of the cut preview bubble: above the pointer, or else where it hides the least. */
 export const bubbleCorner = (
   layout: MapLayout,
   size: ViewportSize,

@@ -1,7 +1,6 @@
 /**
- * Lays out a violation's proof with one row per client and time running to the right. Each start or end time gets
- * one column, so overlaps are visible whatever the durations. The two contradictory orders are drawn as arrows in
- * the right and left gutters, forming a cycle.
+ * Lays out a violation diagram: one row per client, and one column per start or end time. The two contradictory orders
+ * are drawn as arrows in the margins.
  */
 import { textWidth } from './text-width.ts';
 
@@ -25,7 +24,7 @@ export interface ProofShape {
   readonly rows: readonly string[];
   readonly bars: readonly ProofBar[];
   readonly arrows: readonly ProofArrow[];
-  /** An optional labelled instant (`since`) and interval (`band`), drawn besides the operations. */
+  /** An optional labelled instant (`since`) and interval (`band`) to mark on the diagram. */
   readonly since: { readonly at: number; readonly text: string } | null;
   readonly band: { readonly from: number; readonly to: number; readonly text: string } | null;
 }
@@ -36,7 +35,7 @@ export interface PlacedBar {
   readonly y: number;
   readonly lines: readonly string[];
   readonly textX: number;
-  /** Baseline of each line of the operation's text. The annotation (`note`) follows the last line. */
+  /** Baseline y of each line of the operation's text. */
   readonly textY: readonly number[];
 }
 
@@ -63,7 +62,7 @@ export interface ProofLayout {
   readonly arrows: readonly PlacedArrow[];
   readonly since: { readonly x: number; readonly textX: number; readonly textY: number } | null;
   readonly band: { readonly x1: number; readonly x2: number; readonly textX: number } | null;
-  /** The y at which the rows begin, below the labels of the highlighted interval (`band`) and instant (`since`). */
+  /** The y at which the rows begin, below the labels at the top of the diagram. */
   readonly top: number;
 }
 
@@ -160,7 +159,7 @@ function columnsOf(
   };
 }
 
-/** Assigns the overlapping arrows in one gutter to parallel tracks, with the shortest arrow nearest the rows. */
+/** Assigns overlapping arrows on one side of the diagram to parallel tracks, shortest innermost. */
 function tracksOf(
   { arrows }: ProofShape,
   half: ProofArrow['half'],

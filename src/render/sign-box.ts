@@ -26,7 +26,7 @@ const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, nameAir: 1.45, least: 4.8 },
 };
 
-/** A name stays legible when a crowded map shrinks its signs. */
+/** Font size of a replica's name: at least 10.5 px, to stay legible when a crowded map shrinks its labels. */
 const nameSizeOf = (m: Measures, unit: number): number => Math.max(10.5, m.name * unit);
 
 /** Spacing between the status lights on a value label shared by several replicas, in drawing units. */
@@ -87,8 +87,7 @@ const stemOf = (node: Point, rect: Rect, side: SignSpot['side'], unit: number): 
   if (side === 'west') return [node, { x: rect.x + rect.width, y: node.y }];
   if (side === 'east') return [node, { x: rect.x, y: node.y }];
   const y = side === 'north' ? rect.y + rect.height : rect.y;
-  // The line from the node to its label is vertical if the label is directly above or below; otherwise it goes to
-  // the nearer corner.
+  // Attach the connecting line straight above or below the node, or else at the label's nearer corner.
   const x = Math.max(rect.x + 0.9 * unit, Math.min(rect.x + rect.width - 0.9 * unit, node.x));
   return [node, { x, y }];
 };

@@ -1,7 +1,4 @@
-/**
- * Geometry of the space-time diagram: time runs right, each replica and client has a row, and messages are slanted
- * lines. Idle time is collapsed, so the scale is linear only where events occur.
- */
+/** Geometry of the space-time diagram: one row per replica or client, with idle time collapsed. */
 
 /** A time interval in microseconds. `width` is its drawn length, also in microseconds: shorter if collapsed. */
 export interface AxisStretch {
@@ -25,7 +22,7 @@ export interface TimeScale {
 const STEPS = [1, 2, 5].flatMap((step) => [1e3, 1e4, 1e5, 1e6, 1e7].map((unit) => step * unit));
 const ASCENDING = STEPS.toSorted((a, b) => a - b);
 
-/** Builds the time axis. `span` is the drawn time that fills the width; `label` is a tick label's width. */
+/** Builds the time axis. `span` is the duration that fills the width; `label` is a tick label's width. */
 export function timeScale(
   stretches: readonly AxisStretch[],
   span: number,
@@ -68,7 +65,7 @@ export function timeScale(
     if (folded) continue;
     const marked = ticks.length;
     for (let at = Math.ceil(from / step) * step; at <= to; at += step) mark(at);
-    // If no round tick fits in this interval, label its start instead.
+    // If this interval contains no round time for a tick, put a tick at its start.
     if (ticks.length === marked) mark(from);
   }
   const folds = placed.flatMap(({ from, to, x1, x2, folded }) =>
@@ -117,10 +114,7 @@ export interface DiagramRows {
   readonly axis: number;
 }
 
-/**
- * Lays out the rows. Client rows leave room for labels. Replica rows spread as far as `height` allows, to keep
- * message angles readable. `strips` is the number of bars at the top that show faults.
- */
+/** Lays out the rows, spreading replicas as far as `height` allows. `strips` is the number of fault bars at the top. */
 export function layoutDiagramRows(
   kinds: readonly DiagramRow['kind'][],
   letter: number,
@@ -162,14 +156,13 @@ export interface MessagePath {
   readonly refused: boolean;
 }
 
-/** Range of the path, as fractions, within which a message dropped in transit is drawn. */
+/** A message dropped in transit is drawn as ending between these fractions of its path. */
 const [DEAD_FIRST, DEAD_LAST] = [0.2, 0.8];
 /** A message dropped at the receiver ends this many pixels short of the receiver's row. */
 export const BEFORE_LINE = 9;
 
 /**
- * Computes a message's line from row `y1` to row `y2`. `cutY` is the y of the partition that dropped it, or null;
- * `until` is the diagram's latest time.
+ * A message's line from row `y1` to row `y2`. `cutY` is where a partition dropped it; `until` is the latest time shown.
  */
 export function slantOf(
   message: MessagePath,
@@ -189,7 +182,7 @@ export function slantOf(
   if (fate === 'flying' && share < 1) {
     return { x1, y1, x2: scale.x(until), y2: y1 + (y2 - y1) * share, end: 'flies' };
   }
-  // A message queued at a busy replica is drawn to its arrival time, although it is processed later.
+  // End the line at the message's arrival time, even if a busy replica processes it later.
   const x2 = scale.x(Math.min(Math.max(dueAt, sentAt), endedAt, until));
   return { x1, y1, x2, y2, end: fate === 'delivered' ? 'arrives' : 'waits' };
 }
@@ -229,7 +222,7 @@ export function distanceTo({ x1, y1, x2, y2 }: Slant, x: number, y: number): num
   return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);
 }
 
-/** Returns an x in `from`..`to` where a label covers none of `taken`, else `from`. Null if the range is empty. */
+/** An x in `from`..`to` where a label overlaps none of `taken`, else `from`. Null if the range is empty. */
 export function freePlace(
   from: number,
   to: number,

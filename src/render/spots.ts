@@ -50,22 +50,16 @@ export interface SpotRequest {
   /** `own`: the nodes that the label describes. `foreign`: nodes that it must not appear to describe. */
   readonly own: readonly Point[];
   readonly foreign: readonly Point[];
-  /** Maximum distance in pixels from the nearest own node. Unlimited if undefined. */
+  /** Maximum distance in pixels from the nearest node in `own`. Undefined means unlimited. */
   readonly within?: number;
   readonly avoid: readonly Rect[];
-  /** Cost of lying on land, in pixels of distance. */
+  /** Penalty for a position on land, expressed as pixels of extra distance. */
   readonly onLand: number;
-  /**
-   * Cost added per pixel eastwards, so that labels prefer the open sea in the west. A cost of 1 equals one pixel of
-   * distance.
-   */
+  /** Penalty per pixel eastwards, in pixels of extra distance, so that labels prefer the sea in the west. */
   readonly westward: number;
 }
 
-/**
- * Returns the cheapest position for a label inside the viewport, clear of cables and of obstacles by the layout's
- * gap. Null if there is none.
- */
+/** The lowest-penalty position for a label that avoids cables and obstacles, or null if there is none. */
 export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest): Rect | null => {
   const { within = Infinity } = request;
   const { width, height } = request.size;
@@ -73,8 +67,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
   const obstacles = request.avoid.map((rect) => grown(rect, layout.gap));
   const open: { rect: Rect; cost: number }[] = [];
   const step = STEP * layout.unit;
-  // A label may be up to one grid step nearer to another side's nodes than to its own, so that it can sit midway
-  // between them.
+  // Let a label be one grid cell nearer to another side than to its own, so that it can sit midway between them.
   const tolerance = step;
   for (let y = margin; y + height <= layout.height - margin; y += step) {
     for (let x = margin; x + width <= layout.width - margin; x += step) {

@@ -1,7 +1,4 @@
-/**
- * Finds a straight line across the map that makes a named partition, for the hint that shows how to cut and for
- * the cut button.
- */
+/** Finds a straight line across the map that cuts the links of a predefined partition. */
 import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
@@ -54,7 +51,7 @@ const candidateLines = (wanted: readonly CableCurve[], overshoot: number): Line[
   );
 };
 
-/** Scores a line by its distance from all nodes and by its cuts' distance from the cables' ends. */
+/** Scores a cut line: higher if it is far from all nodes and crosses cables far from their ends. */
 const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly Point[]): number =>
   Math.min(
     ...nodes.map((node) => nearestOnSegment(node, line[0], line[1]).distance),
@@ -62,8 +59,7 @@ const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly P
   );
 
 /**
- * Returns a straight line that cuts exactly `fibres` (with touch snapping) and best avoids nodes, or null. It
- * extends `overshoot` pixels past the outermost cables.
+ * A straight line that cuts exactly `fibres`, far from nodes, or null. It extends `overshoot` px past the outer cables.
  */
 export const straightStroke = (
   cables: readonly CableCurve[],

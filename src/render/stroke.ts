@@ -1,7 +1,4 @@
-/**
- * Decides which cables a drawn line cuts. Only an odd number of crossings cuts, so drawing back over a cable
- * undoes the cut. A loop cuts the cables that join its inside to its outside.
- */
+/** Decides which cables a drawn line cuts: those crossed an odd number of times, so drawing back undoes a cut. */
 import type { CableCurve } from './cable-curve.ts';
 import { nearestPlace, perMilleAt } from './cable-curve.ts';
 import { distance, insidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
@@ -91,10 +88,7 @@ const snapped = (
   return null;
 };
 
-/**
- * Returns the cables that a line cuts and where, in the order of `whole` (the uncut cables). A cable that is never
- * crossed is still cut if an end of the line is within snap distance.
- */
+/** The cuts that a line makes in the intact cables `whole`. A line that ends near a cable also cuts it. */
 export const strokeCuts = (
   line: readonly Point[],
   whole: readonly CableCurve[],
@@ -112,10 +106,7 @@ export const strokeCuts = (
   });
 };
 
-/**
- * If the user's line cuts all of a city's links to other cities, drops its cuts on the links inside that city (to its
- * racks), so that the city stays whole.
- */
+/** If a line cuts a city off entirely, drops its cuts on links inside that city, so that the city stays whole. */
 export const sparingRacks = (
   marks: readonly CableCutMark[],
   cables: readonly CableCurve[],

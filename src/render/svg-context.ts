@@ -11,7 +11,6 @@ const short = (value: number): string => String(Math.round(value * 100) / 100);
 /** Control characters and the other code points that XML 1.0 forbids even as references (section 2.2). */
 const NOT_XML = /[\p{Cc}\p{Cs}\ufffe\uffff]/gu;
 
-/** Escapes text for an XML attribute or element. Characters invalid in XML become spaces. */
 export const escaped = (text: string): string =>
   text.replace(NOT_XML, ' ').replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 

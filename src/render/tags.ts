@@ -50,10 +50,7 @@ export function tagSpot(
   return spots.reduce((best, spot) => (spot.cost < best.cost ? spot : best));
 }
 
-/**
- * The centre of a value label's button, which also spans the label's node. Assistive tools click there, so nothing
- * may cover it.
- */
+/** Centre of the button that covers a value label and its node. Assistive tools click there, so it must stay clear. */
 export function buttonCentre({ rect, stem: [node] }: Omit<SignBox, 'flag'>, unit: number): Rect {
   const middle = (from: number, length: number, at: number): number =>
     (Math.min(from - 5, at - 0.9 * unit) + Math.max(from + length + 5, at + 0.9 * unit)) / 2;
@@ -63,10 +60,7 @@ export function buttonCentre({ rect, stem: [node] }: Omit<SignBox, 'flag'>, unit
   );
 }
 
-/**
- * Reserves a position for the leader badge beside every replica's value label. If the badge with text does not
- * fit, uses just the flag icon.
- */
+/** Reserves space for the leader badge beside each value label: with text if it fits, else icon only. */
 export function withFlags(
   signs: readonly Omit<SignBox, 'flag'>[],
   around: Surroundings,

@@ -1,7 +1,4 @@
-/**
- * Estimates label widths without a DOM, so that the prerendered and live pages lay out identically. Based on Noto
- * Sans Bold; `fitTo` corrects for a wider device font.
- */
+/** Estimates text widths from Noto Sans Bold without a DOM, so that prerendered and live layouts match. */
 
 /** Glyph widths for U+0020 to U+007E, in hundredths of an em. */
 const LATIN_BOLD = [
@@ -40,13 +37,13 @@ const tableWidth = (text: string, size: number): number => {
 export const textWidth = (text: string, size: number, weight: 400 | 700 = 700): number =>
   tableWidth(text, size) * wider * (weight === 700 ? 1 : REGULAR_TO_BOLD);
 
-/** Typical label texts for calibration. The sample with the largest ratio wins. */
+/** Sample labels for measuring how much wider the device's font is than `LATIN_BOLD`. */
 const SAMPLES = ['Nariman Point', '2 of 5 replicas', '\u20b9500', 'answers alone'];
 const SAMPLE_SIZE = 100;
 
 /**
- * Calibrates the estimates to the page's font and returns the ratio, at least 1. `measured` returns the pixel
- * width of a text in bold at 100 px.
+ * Calibrates width estimates to the device's font and returns the ratio. `measured` gives a text's width in bold 100
+ * px.
  */
 export const fitTo = (measured: (text: string) => number): number => {
   wider = SAMPLES.reduce((most, text) => {

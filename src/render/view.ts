@@ -1,6 +1,6 @@
 /**
- * The map's zoom and pan. Offsets are fractions of the viewport, so they survive a resize: point `p` of the whole
- * map appears at `k * p + (x, y)`.
+ * The map's zoom and pan: point `p` appears at `k * p + (x, y)`. Offsets are viewport fractions, so they survive a
+ * resize.
  */
 import type { Point } from './geometry.ts';
 
@@ -47,6 +47,6 @@ export const moved = (
 export const zoomedView = (view: MapViewTransform, at: Point, factor: number): MapViewTransform =>
   moved(view, at, at, factor);
 
-/** Pans by fractions of the viewport. */
+/** Pans the view by `dx` and `dy`, given as fractions of the viewport. */
 export const panned = (view: MapViewTransform, dx: number, dy: number): MapViewTransform =>
   moved(view, { x: 0, y: 0 }, { x: dx, y: dy }, 1);

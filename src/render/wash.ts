@@ -1,7 +1,4 @@
-/**
- * Computes the tinted area ("wash") of each partition side and the borders between them. Land belongs to the side
- * of the nearest cable, so borders pass exactly through the cuts.
- */
+/** Computes each partition side's shaded area ("wash"). Land belongs to the side of the nearest cable. */
 import { contours } from 'd3';
 import type { CableCurve } from './cable-curve.ts';
 import { pointOnCable } from './cable-curve.ts';
@@ -32,10 +29,7 @@ export interface Washes {
 }
 
 const SAMPLE_EVERY = 50;
-/**
- * Sample points are added this far (per mille) on either side of a cut, so that the border between the shaded
- * sides passes through the cut.
- */
+/** Sample the cable this far (per mille) on each side of a cut, so that the shading's border passes through the cut. */
 const BESIDE_CUT = 15;
 
 interface Sample extends Point {
@@ -62,10 +56,7 @@ const gridOf = (layout: MapLayout): Grid => {
 /** Converts a grid index to pixels. The grid begins one cell outside the viewport. */
 const along = (grid: Grid, index: number): number => (index - 1) * grid.cell;
 
-/**
- * Samples points along the cables, each with the index of its partition side. If a cable leaves this landmass,
- * only its points on the land count.
- */
+/** Samples points along the cables on this landmass, each tagged with its partition side. */
 const samplesOf = (
   layout: MapLayout,
   land: LandShape,
@@ -88,10 +79,7 @@ const samplesOf = (
   return layout.cables.flatMap(ofCable).filter(({ group }) => group >= 0);
 };
 
-/**
- * Computes how close each grid point is to one partition side's links. The nearest link dominates, while the others
- * smooth the border between sides.
- */
+/** For each grid point, a smoothed measure of its closeness to one partition side's cables (`samples`). */
 const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
   const xs = Float64Array.from(samples, ({ x }) => x);
   const ys = Float64Array.from(samples, ({ y }) => y);
@@ -113,7 +101,7 @@ const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
   return field;
 };
 
-/** Returns the rings, in pixels, around the area where `own` is the strongest field. */
+/** Outlines, in pixels, of the area where the closeness field `own` exceeds all `others`. */
 const territory = (grid: Grid, own: Float64Array, others: readonly Float64Array[]): Point[][] => {
   const field = Array.from(
     own,
@@ -178,7 +166,7 @@ const washLand = (
   return { areas, seams };
 };
 
-/** Returns the tinted areas for a partition; none without one. `cutAt` maps link id to cut position in per mille. */
+/** The shaded area of each partition side. `cutAt` maps link id to cut position in per mille. */
 export const washesOf = (
   layout: MapLayout,
   groups: readonly WashGroup[],

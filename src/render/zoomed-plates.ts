@@ -5,10 +5,7 @@ import { middleOf } from './plates.ts';
 import type { PlacedChip, Plates } from './plates.ts';
 import { freeSpot, landOf, obstaclesOf, onCable } from './spots.ts';
 
-/**
- * The penalty for placing a label on land. Lower than on the whole map, because a zoomed map may show little sea
- * and proximity matters more.
- */
+/** Penalty for placing a label on land. Lower than on the unzoomed map, since little sea may be visible. */
 const ON_LAND = 120;
 
 /** Returns the node and cable points of these hosts, in the same order for every layout of a map. */
@@ -50,10 +47,7 @@ const seenOf = (layout: MapLayout, hosts: readonly string[]): Point[] => {
   return places.length > 0 ? places : ownPoints(layout, hosts).filter(seen);
 };
 
-/**
- * Adds sample points to the cables of a zoomed map, so that the overlap test cannot miss a label lying between two
- * points.
- */
+/** Resamples a zoomed map's cables more densely, so that overlap tests cannot miss a label between two points. */
 const closelySampled = (layout: MapLayout): MapLayout => ({
   ...layout,
   cables: layout.cables.map((cable) => ({
@@ -100,10 +94,7 @@ const settler = (
   };
 };
 
-/**
- * Repositions labels once zooming or panning stops, and drops the labels of partition sides that are off screen.
- * `reserved` holds areas covered by other elements.
- */
+/** Repositions labels after a zoom or pan, avoiding `reserved` and dropping those of off-screen partition sides. */
 export const settledPlates = (
   layout: MapLayout,
   { chips, counter }: Plates,

@@ -1,7 +1,4 @@
-/**
- * Zooms a map layout: geometry scales, while value labels, clients and line widths keep their size and stay
- * attached. Always derived from the unzoomed layout, never from another zoom level.
- */
+/** Zooms a map layout. Geometry scales, while labels, clients and line widths keep their size. */
 import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { clipped, smoothed, smoothedLine, thinned } from './coast.ts';
@@ -43,7 +40,6 @@ const closerSign = (sign: SignBox, seen: (p: Point) => Point): SignBox => {
   };
 };
 
-/** Applies a zoom and pan to the unzoomed layout. Returns `whole` itself if there is no zoom. */
 export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayout => {
   if (isWholeMap(view)) return whole;
   const seen = (p: Point): Point => seenAt(view, whole, p);
@@ -70,7 +66,7 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
   };
 };
 
-/** Rounds of smoothing that hide the grid on which the partition sides' shaded areas were traced. */
+/** Smoothing passes that remove grid artefacts from the outlines of the partition sides' shaded areas. */
 const ROUNDS = 2;
 
 /** Applies a zoom and pan to the partition sides' shaded areas. `closer` is the zoomed layout. */

@@ -16,8 +16,8 @@ function cellText(cell: CsvCell): string {
 }
 
 /**
- * Merges the tables of runs compared side by side: a first column, titled `heading`, names each row's run, and the
- * union of their columns follows. A single table is returned unchanged.
+ * Merges the compared runs' tables, adding a first column (`heading`) that names each row's run. A single table is
+ * unchanged.
  */
 export function mergeTables(
   heading: string,

@@ -1,4 +1,3 @@
-/** A report as text for a terminal. */
 import { framed } from './report.ts';
 import type { Report, ReportElement, ReportNode } from './report.ts';
 

@@ -5,18 +5,18 @@ export interface ReportElement {
   /** Attributes by their HTML names. The app's Content Security Policy forbids `style`. */
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly children: readonly ReportNode[];
-  /** The ids of the operations that it counts, which a panel can open. */
+  /** If this element shows a count: the ids of the counted operations, which the UI can list. */
   readonly counts?: readonly number[];
 }
 
-/** A string is always text, never markup. */
+/** Strings are plain text and are never parsed as markup. */
 export type ReportNode = ReportElement | string;
 type Child = ReportNode | false | null | undefined | readonly Child[];
 
 const flat = (child: Child): ReportNode[] =>
   Array.isArray(child) ? child.flatMap(flat) : child ? [child as ReportNode] : [];
 
-/** `el('p.note', text)` is a paragraph of the class `note`. Lists are flattened and empty children left out. */
+/** Builds an element: `el('p.note', text)` is `<p class="note">`. Flattens lists and omits empty children. */
 export function el(selector: string, ...children: readonly Child[]): ReportElement {
   const [tag = '', ...classes] = selector.split('.');
   const attributes = classes.length > 0 ? { class: classes.join(' ') } : {};
@@ -34,7 +34,7 @@ export const section = (heading: string, ...children: readonly Child[]): ReportE
 export const bullets = (items: readonly Child[]): ReportElement =>
   el('ul', ...items.map((item) => item && el('li', item)));
 
-/** The first cell of a row is its heading. A cell that is already a `td` is kept, so that it can have a class. */
+/** Builds a table in which each row's first cell is a heading. Cells that are already `td` elements are kept. */
 export function table(head: readonly Child[], rows: readonly (readonly Child[])[]): ReportElement {
   const heading = (scope: string, cell: Child) => withAttributes(el('th', cell), { scope });
   const data = (cell: Child) =>
@@ -53,7 +53,6 @@ export interface Report {
   readonly subtitle: string;
   /** The report's pages. Each starts a new A4 sheet, and continues on another if it is too long. */
   readonly pages: readonly (readonly Child[])[];
-  /** Text at the end of the last page. */
   readonly footer: string;
 }
 

@@ -1,7 +1,4 @@
-/**
- * Reads the input file of a consistency-level comparison and fills in its round-trip times. A missing time is an error,
- * never 0 ms.
- */
+/** Reads the input file of a consistency-level comparison. A missing round-trip time is an error, never 0 ms. */
 import { LIMITS } from '../engine/index.ts';
 import {
   DECISION_LIMITS,
@@ -37,7 +34,7 @@ export function estimatedRoundTrip(a: string, b: string): number | null {
   return km === null ? null : Math.max(1, tenths(km * ESTIMATE_MS));
 }
 
-/** True if the text is JSON, even malformed, rather than a pasted table, which has no quoted name before a colon. */
+/** True if the text looks like JSON, even malformed, rather than a pasted table. */
 export const isDecisionText = (text: string): boolean =>
   text.trimStart().startsWith('{') || /"(?:kind|sites)" ?:/i.test(text);
 
@@ -67,7 +64,7 @@ export function decisionText(file: DecisionFile): string {
   return `{\n${fields.join(',\n')}\n}\n`;
 }
 
-/** Replaces the file's sites with the `chosen` ones from a pasted table. A site in both keeps its settings. */
+/** Replaces the file's sites with the `chosen` ones from a pasted table. Existing sites keep their settings. */
 export function withTable(
   file: DecisionFile,
   table: RoundTripTable,
@@ -134,8 +131,7 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
       roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms;
     }
   }
-  // Warn if a round trip within a site is longer than one to another site, which usually means that the pasted cells
-  // are misaligned.
+  // Warn if a round trip within a site exceeds one to another site: the pasted cells are probably misaligned.
   for (const [i, row] of roundTripsMs.entries()) {
     const ms = Math.min(...row);
     if (ms === row[i]) continue;

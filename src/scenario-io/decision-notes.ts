@@ -1,6 +1,6 @@
 import type { Problem } from '../engine/index.ts';
 
-/** An error or warning about a decision file or its round-trip table. i18n/decide/ has the text for each kind. */
+/** An error or warning about the input of a consistency-level comparison. Its text is in i18n/decide/. */
 export interface DecisionNote {
   readonly kind:
     | 'no-table'

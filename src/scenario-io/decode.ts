@@ -31,7 +31,7 @@ export class StreamingDecoder {
     const wide = wideEncoding(bytes);
     if (wide !== null) return new TextDecoder(wide);
     try {
-      // The chunk may end in the middle of a character.
+      // Test for valid UTF-8. `stream` tolerates a chunk that ends in the middle of a character.
       new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: true });
       return new TextDecoder('utf-8');
     } catch {

@@ -1,7 +1,4 @@
-/**
- * A lenient JSON reader: accepts comments, trailing commas, Markdown code fences and Unicode spaces. Reports the
- * first syntax error with its position. Never throws.
- */
+/** A JSON reader that accepts comments, trailing commas, code fences and Unicode spaces. Never throws. */
 import { getLocation, getNodeValue, parseTree } from 'jsonc-parser';
 import type { Node, ParseError } from 'jsonc-parser';
 import { LIMITS, matcher } from '../engine/index.ts';
@@ -43,8 +40,7 @@ export function readJson(written: string): Parsed<ParsedJson> {
     return refused({ kind: 'not-json', path: '', parameters });
   }
   const lineOf = (path: string): number => lineAt(offsetOf(root, path));
-  // Clone to get ordinary objects: jsonc-parser's have no prototype, and error messages would describe them as
-  // null.
+  // jsonc-parser's objects have no prototype, which confuses error messages, so clone them into ordinary objects.
   const value = structuredClone(getNodeValue(root)) as unknown;
   return { ok: true, value: { value, lineOf, twice: [...new Set(duplicateFields(root))] } };
 }
@@ -64,13 +60,10 @@ function unfenced(text: string): string {
 /** Harmless text that the parser would reject: `#` comments and non-standard whitespace. */
 const IGNORED = String.raw`(?:#.*|[^\S \r\n]|[\u200B\uFEFF])+`;
 const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
-/** Strings and comments are matched only so that they are skipped. */
+/** Matches brackets and ignorable text. Also matches strings and comments, so that their contents are skipped. */
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
-/**
- * Blanks out ignorable text, preserving offsets. The parser is recursive, so `deepAt` reports the offset where
- * nesting exceeds the limit.
- */
+/** Blanks out ignorable text, preserving offsets. `deepAt` is where nesting gets too deep for the recursive parser. */
 function plain(text: string): { readonly text: string; readonly deepAt: number | null } {
   const parts: string[] = [];
   let [done, depth] = [0, 0];

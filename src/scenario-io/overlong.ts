@@ -1,12 +1,9 @@
-/**
- * Rejects oversized lists early, using JSON.parse. The full parse with lines and comments, and per-item
- * validation, cost many times more.
- */
+/** Rejects oversized lists with a quick JSON.parse, before the much slower full parse and validation. */
 import { visit } from 'jsonc-parser';
 import { LIMITS } from '../engine/index.ts';
 import type { Problem } from '../engine/index.ts';
 
-/** The timeline's limit is the highest of any list. The lists in `NAMED` have lower limits. */
+/** The highest length limit of any list. The lists in `NAMED` have lower limits. */
 const LONGEST = LIMITS.timeline;
 const NAMED = [
   'sites',

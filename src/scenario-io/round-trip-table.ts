@@ -14,7 +14,7 @@ interface Entry {
 export interface RoundTripTable {
   /** The names of the rows and columns, as first written. */
   readonly names: readonly string[];
-  /** The cells, keyed by normalized row and column name. They are parsed only once their sites are chosen. */
+  /** The cells' raw text, by normalized row and column name. Only the chosen sites' cells are parsed. */
   readonly entries: ReadonlyMap<string, readonly Entry[]>;
   /** The names of rows or columns that were left out, such as `Average`. */
   readonly skipped: readonly string[];
@@ -28,10 +28,7 @@ interface Row {
 const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
 const TIME = /^([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?) ?(ms|msec|s|sec|us|μs)?$/i;
 const MS_PER: Readonly<Record<string, number>> = { s: 1000, sec: 1000, us: 0.001, μs: 0.001 };
-/**
- * Matches a time unit given in the table's title or corner cell. Does not match `us` (it may be the country) or the
- * `(s)` of `Region(s)`.
- */
+/** Matches a time unit in the table's title or corner cell, but not `us` (the country) or `Region(s)`. */
 const TABLE_UNIT = /(?:(?:^| )[([]|\bin )(?:(μs|microseconds)|s|secs?|seconds)(?=[)\].,:]|$)/i;
 const SIDES = ['start', 'end'] as const;
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
@@ -133,7 +130,7 @@ function rowsOf(text: string): Row[] {
     rows.filter(({ cells }) => cells.some(isName) && cells.some(isTime)).length;
   const [best = []] = ways.toSorted((a, b) => times(b) - times(a));
   if (times(best) > 0) return best;
-  // Try space-aligned columns too. Single spaces work as separators only if no name contains one.
+  // Also try splitting on aligned columns and on single spaces, and keep whichever finds more times.
   const [wide, narrow] = [linedUp(text), split(text, / +(?!m?s\b)/)];
   return times(narrow) > times(wide) ? narrow : wide;
 }
@@ -174,8 +171,7 @@ const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * Inserts the empty top-left cell where a triangular table's header was pasted without it, so that columns line up.
- * Returns the top-left cells that were taken to be labels.
+ * Restores a missing top-left header cell in a triangular table. Returns the top-left cells treated as labels instead.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];

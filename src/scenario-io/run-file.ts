@@ -60,7 +60,7 @@ export function readRunFile(text: string): ReadRunFile {
   if (overlong) return { ok: false, problem: overlong };
   const read = readJson(text);
   if (!read.ok) return read;
-  // Only code editors use `$schema`.
+  // Drop `$schema`, which only code editors use.
   const whole = without('$schema', read.value.value);
   if (isSystem(whole)) return readSystem({ ...read.value, value: respelledSystem(whole) });
   const playhead = playheadOf(whole);
@@ -168,10 +168,7 @@ function freshRun({ value }: ParsedJson): ReturnType<typeof parseRun> {
   return scenario.ok ? { ok: true, value: firstRun(scenario.value) } : scenario;
 }
 
-/**
- * The line of the file to blame for a problem at `path` in `run`. Null if the problem is not in the file, such as in a
- * setting added later.
- */
+/** The file line to report for a problem at `path` in `run`, or null if that field did not come from the file. */
 export function lineOfField({ run: own, json }: RunFile, run: Run, path: string): number | null {
   const setting = unfitSetting(run);
   if (setting !== null) {

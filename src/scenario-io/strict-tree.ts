@@ -1,6 +1,6 @@
 /**
- * Fast path that builds jsonc-parser's tree for strict JSON. JSON.parse checks the grammar, so this scans by
- * token, several times faster than the library's scan by character.
+ * Builds jsonc-parser's tree for strict JSON, several times faster than the library, by leaving validation to
+ * JSON.parse.
  */
 import type { Node, NodeType } from 'jsonc-parser';
 
@@ -45,7 +45,7 @@ export function strictTree(text: string): Node | null {
       parent.children.push(property);
       open.push(property);
     } else {
-      // A value completes its property.
+      // This token is a property's value, so close that property node.
       if (parent.type === 'property') open.pop();
       const type = token === '{' ? 'object' : token === '[' ? 'array' : null;
       const group: Growing | null = type && { type, offset, length: 0, children: [] };

@@ -2,7 +2,7 @@ import { createScanner, printParseErrorCode } from 'jsonc-parser';
 import type { ParseError } from 'jsonc-parser';
 
 export interface JsonSyntaxError {
-  /** Message key in `flaws` of i18n/problems. */
+  /** The kind of syntax error, as a key of the `flaws` messages in i18n/problems. */
   readonly why: string;
   readonly found: string;
   readonly offset: number;
@@ -11,7 +11,7 @@ export interface JsonSyntaxError {
 /** Number of characters inspected and quoted on each side of the error. */
 const AROUND = 20;
 
-/** Diagnoses by the text before and after the error position. The first match wins. */
+/** Error kinds, each with patterns for the text before and after the error position. The first match wins. */
 const PATTERNS: readonly (readonly [why: string, before: RegExp, behind: RegExp])[] = [
   ['doubled-quotes', /""$/, /^\w/],
   ['doubled-quotes', /"$/, /^"/],

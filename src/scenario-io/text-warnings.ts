@@ -24,7 +24,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // Include all built-in multi-step payments, since a strategy may substitute any for the scenario's.
+  // Include the built-in multi-step payments too, since a strategy may switch to any of them.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);

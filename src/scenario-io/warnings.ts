@@ -1,14 +1,11 @@
-/**
- * Warnings about valid scenarios with implausible values, usually a unit error: a link faster than light, a
- * deadline that cannot be met. The scenario still runs. No warning depends on the seed.
- */
+/** Warnings about valid but implausible values, usually unit errors, such as a link faster than light. */
 import { LIMITS, scenarioModelCard, delayRangeOf } from '../engine/index.ts';
 import type { ClassLatencies, LatencySpec, Micros, Scenario, Site } from '../engine/index.ts';
 import type { ParsedJson } from './json.ts';
 
 export interface ScenarioWarning {
   readonly kind:
-    /** Sites `a` and `b`, `km` apart, have a latency of `given` µs; light in fibre needs `least`. */
+    /** The latency `given` (µs) between sites `a` and `b` is below `least`, the time light needs for `km` of fibre. */
     | 'too-fast'
     /** Site `a` is `km` from `b`; swapping its latitude and longitude would make the link plausible. */
     | 'exchanged'
@@ -52,14 +49,11 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** Suggests reading the value as milliseconds, if that would reach `least`. */
+/** Suggests that `given` was meant as milliseconds, if it would then be at least `least`. */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
-/**
- * Warns of faster-than-light links. If swapping one site's latitude and longitude would fix some of them, warns of
- * that instead.
- */
+/** Warns of faster-than-light links, or of a site's swapped latitude and longitude if that explains them. */
 function tooFar(scenario: Scenario): ScenarioWarning[] {
   const warnings = tooFast(scenario);
   if (warnings.length === 0) return [];
@@ -93,7 +87,7 @@ function tooFast(scenario: Scenario): ScenarioWarning[] {
     const parameters = { a, b, km: Math.round(km), given, least, ...perhaps(given, least) };
     return [{ kind: 'too-fast', path: at, parameters }];
   };
-  // Skip links whose latency is overridden by a path.
+  // Skip links whose latency is overridden by an entry in the scenario's `paths`.
   const own = new Set(paths.flatMap(({ from, to }) => [`${from}+${to}`, `${to}+${from}`]));
   return [
     ...fibres.flatMap(({ a, b, latency, reverse, classes }, i) =>
@@ -161,7 +155,7 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
     if (given === undefined) return [];
     const { hosts, raft } = scenario.services[service.id]!;
     const places = (raft?.members ?? hosts).map((host) => siteOf.get(host)!);
-    // For each possible candidate, the round trip to the furthest replica that it needs for a majority.
+    // For each replica as leader candidate, the shortest time in which it could collect a majority of votes.
     const rounds = places.map((candidate) => {
       const others = places.map((place) => 2 * minLatency(candidate, place)).sort((a, b) => a - b);
       return others[Math.floor(places.length / 2)]!;
@@ -176,7 +170,7 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
 /** Times below this many microseconds are probably unit errors. */
 const SOON = 1000;
 
-/** Suggests reading the value as seconds, else milliseconds, if that fits within `duration`. */
+/** Suggests that `given` was meant as seconds, or else milliseconds, if it then fits within `duration`. */
 function inRun(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
   const meant = [1_000_000, 1000].map((unit) => given * unit).find((at) => at <= duration);
   return { given, ...(meant !== undefined && { perhaps: meant }) };
@@ -196,7 +190,7 @@ function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
 }
 
 /**
- * Warns of a partition that heals before the first request, if its time was probably meant as milliseconds rather than
+ * Warns of a partition that heals before the first request, if its time looks like milliseconds written as
  * microseconds.
  */
 function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {

@@ -4,7 +4,7 @@ import { Inflate, deflateSync, strFromU8, strToU8 } from 'fflate';
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
 
-/** Compressed bytes inflated per step. A step can produce about 1,000 times as many. */
+/** Compressed bytes inflated between size checks. Each chunk can expand about 1,000 times. */
 const STEP = 1024;
 
 export function toBase64Url(bytes: Uint8Array): string {
@@ -45,10 +45,7 @@ export function compress(text: string, dictionary: string): Uint8Array {
   return deflateSync(strToU8(text), { level: 9, mem: 8, dictionary: strToU8(dictionary) });
 }
 
-/**
- * Inflates at most `limit` bytes. Returns 'damaged' for a corrupt or truncated stream, and 'too-large' within one
- * step of passing the limit, which stops decompression bombs.
- */
+/** Inflates `bytes`. Returns 'too-large' once the output exceeds `limit`, which stops decompression bombs. */
 export function decompress(
   bytes: Uint8Array,
   dictionary: string,

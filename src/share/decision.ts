@@ -1,4 +1,4 @@
-/** Encodes a decision file (the inputs of a consistency-level comparison) as the compressed value of `?decide`. */
+/** Encodes the inputs of a consistency-level comparison as the compressed value of the `?decide` parameter. */
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 
 /** Preset deflate dictionary. Changing any character breaks existing links. */

@@ -1,6 +1,6 @@
 /**
- * Preset deflate dictionary of version 1 links. Frozen: changing one character breaks every released link. The
- * most common strings come last, where deflate's back-references are shortest.
+ * Preset deflate dictionary of version 1 links; any change breaks released links. Common strings come last, where
+ * back-references are shortest.
  */
 export const DICTIONARY_1 =
   '"LOCAL_QUORUM""EACH_QUORUM""LOCAL_ONE""QUORUM""THREE""TWO""ALL""ONE""readRepair":"blocking"' +

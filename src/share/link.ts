@@ -1,9 +1,6 @@
 /**
- * Encodes a run and a playhead as a URL fragment: `1.` + base64url(deflate(JSON tuple)).
- *
- * Tuple fields are append-only, and trailing zeros are omitted. Every released version keeps its decoder and its
- * fixtures in test/links. Decoding never throws and does bounded work: it limits the length, then the inflated
- * size, then validates the schema.
+ * Encodes a run and a playhead as a URL fragment: `1.` + base64url(deflate(JSON tuple)). Tuple fields are append-only,
+ * and every released version must stay decodable. Decoding never throws and does bounded work.
  */
 import type { Language } from '../engine/internal.ts';
 import { isSameRunPart } from '../engine/index.ts';
@@ -43,7 +40,6 @@ export interface LinkContent {
   /** Runs compared side by side with the main run. */
   readonly compare: readonly Run[];
   readonly title: string | null;
-  /** True to start playing on open; false to stay paused at the playhead. */
   readonly playing: boolean;
   readonly lock: Lock;
   /** The service and key to display. Null means the run's default. */
@@ -95,7 +91,7 @@ const AT = {
   playing: 16,
 } as const;
 
-/** Returns the fragment without `#`. Fails if a run does not resolve, or a text or the link is too long. */
+/** Returns the fragment without `#`. Fails if a run is invalid, or if a text or the link is too long. */
 export function encodeLink(
   given: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
 ): Encoded {
@@ -215,7 +211,7 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   return { ok: true, value };
 }
 
-/** Maximum value of each numeric field outside the run. */
+/** Maximum values of the link's numeric fields, other than those of the run itself. */
 const BOUNDS = {
   playhead: Number.MAX_SAFE_INTEGER,
   prefixHash: 2 ** 32,

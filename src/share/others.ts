@@ -14,7 +14,7 @@ import { readNumber, readText } from './values.ts';
 export interface LinkBranch {
   readonly name: string | null;
   readonly run: Run;
-  /** Time at which the branch was left. `shownUntil` is how far it had been played. */
+  /** Simulated time at which the user left this branch. `shownUntil` is how far it had been played. */
   readonly leftAt: Micros;
   readonly shownUntil: Micros;
 }
@@ -25,7 +25,6 @@ export interface BaseRun {
   readonly packed: PackedRun;
 }
 
-/** The main run during decoding, with a callback for reporting a migration. */
 interface DecodedBaseRun extends BaseRun {
   readonly onMigrated: () => void;
 }

@@ -27,10 +27,7 @@ export interface PackedRun {
   readonly engineRevision: unknown;
 }
 
-/**
- * Cache of resolved scenarios. A link's runs share a few and are packed repeatedly. Keyed by content, because runs
- * from the worker are new objects each time.
- */
+/** Cache of resolved scenarios, keyed by content because runs from the worker are new objects each time. */
 const resolved = new Map<string, Scenario>();
 /** Cache size. Larger than the number of runs that a link can hold. */
 const RESOLVED_MAX = 32;
@@ -76,18 +73,15 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   return { ok: true, value };
 }
 
-/**
- * Encodes a built-in scenario as its index. Links omit trailing zeros, but index 0 survives because other fields always
- * follow it.
- */
+/** Encodes a built-in scenario as its index; a custom one stays inline. */
 function scenarioField(scenario: Run['scenario']): number | Scenario {
   if (typeof scenario !== 'string') return scenario;
   return BUILT_IN.findIndex(({ name }) => name === scenario);
 }
 
 /**
- * Decodes a run. `onMigrated` is called if it came from an earlier engine revision. `prefix` holds interventions
- * that precede the packed ones. `validated` is its scenario, if already parsed.
+ * Decodes a run. `prefix` holds interventions that precede the packed ones; `validated` is its scenario, if already
+ * parsed.
  */
 export function readRun(
   packed: PackedRun,

@@ -44,10 +44,7 @@ test('a banned word is found in any part of a camelCase or kebab-case name, but 
   expect(['hinted-handoff.ts', 'handleClick'].filter(isRetired)).toEqual([]);
 });
 
-/**
- * Maps a path to its family, within which files may export the same name: all languages, all case studies, all
- * protocols or all data types.
- */
+/** Maps a path to its family, such as all languages or all protocols, whose files may export the same name. */
 const familyOf = (path: string): string =>
   /^src\/(i18n(?=\/(?!protocols))|engine\/(systems|datatypes)(?=\/.*\/))/.exec(path)?.[0] ??
   path.replace(/raft|dynamo|nakamoto|tendermint/g, '');

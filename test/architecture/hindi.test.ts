@@ -1,7 +1,4 @@
-/**
- * Lints every Hindi and Hinglish string for ambiguous words, inconsistent terms or spellings, and verbs that agree
- * with a person's gender.
- */
+/** Lints Hindi and Hinglish strings for ambiguous words, inconsistent terms and gendered verbs. */
 import { describe, expect, test } from 'vitest';
 import { SOURCE_FILES, textsOf } from './texts.ts';
 
@@ -87,7 +84,7 @@ const RULES: readonly WordingRule[] = [
   // Action labels use the infinitive; instructions to the reader use the polite form (कीजिए).
   hi('करो|करें|बदलो|काटो|रोको|रोक लो', 'कीजिए, करना', 'नियम बदलो'),
   latn('karo|karein|badlo|kaato|roko|rok lo', 'kijiye, karna', 'Rule badlo'),
-  // Verbs must not agree with the gender of a character (Asha, Ravi) or of the reader.
+  // Verbs must not reveal the gender of a named client or of the reader.
   hi('आप [^।:]*(?:ते|ती) (?:हैं|हों|रहें)', 'जब तक पेज खुला है', 'जब तक आप देखते रहें'),
   hi(
     `${PERSON} (?!को|ने|का|के|की|से|और)[^।:]*(?:ते|ती) हैं`,
@@ -141,7 +138,7 @@ describe('the Hindi and Hinglish wording lint', () => {
     },
   );
 
-  test('extracts strings from all conditional branches, taking the language from the file or field name', () => {
+  test('extracts strings from all conditional branches, each with the language of its file or field', () => {
     const mixed = `export const a = { en: 'No', hi: 'नहीं', 'hi-Latn': (p) => p.n === 'x' ? 'ek' : \`\${count(p.n)} runs\` };`;
     expect(nonEnglishTexts(mixed, 'rows.ts')).toEqual([
       ['hi', 'नहीं'],

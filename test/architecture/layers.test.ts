@@ -8,7 +8,6 @@ const root = fileURLToPath(new URL('../../src/', import.meta.url));
 const IMPORT =
   /(?:^(?:import|export)\b[^;'(=]*?\bfrom|^import|\bimport\(|\.glob(?:<[^(]*>)?\()\s*['`]([^'`\s]+)['`]/gm;
 
-/** Returns the prefix of `path` that matches `entry`, or undefined if there is none. */
 const covered = (entry: string, path: string): string | undefined =>
   new RegExp(`^${entry.replaceAll('.', '\\.').replaceAll('*', '[^/]+')}`).exec(path)?.[0];
 

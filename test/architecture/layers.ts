@@ -1,7 +1,6 @@
 /**
- * The import rules for src/. Each key is a path prefix (the longest match applies) and lists what files there may
- * import besides each other: folders (ending in `/`), files or packages. `*` matches one name. Unlisted folders may
- * import nothing.
+ * Import rules for src/. Each key is a path prefix (longest match wins) and lists the folders, files or packages that
+ * files there may import, besides each other. `*` matches one name.
  */
 const engine = (...folders: string[]) => [
   'engine/model.ts',
@@ -129,8 +128,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'cli/': [...CLI, '@valibot/to-json-schema', 'd3-dsv'],
   'cli/*.mjs': ['node:', 'vite'],
   'cli/page-server.ts': ['node:', 'build/content-policy.ts', 'build/network-file.ts'],
-  // Benchmarks may import internals: they time parts of the kernel and the worker, and compare the checker with
-  // the naive one in the tests.
+  // Benchmarks may import internals, because they time the kernel, the worker and the checker directly.
   'cli/bench/': [
     ...CLI,
     'cli/*.ts',

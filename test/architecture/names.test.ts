@@ -23,10 +23,7 @@ const breaches = (file: string, text: string): string[] =>
             : [],
         );
 
-/**
- * Code outside the protocol folders must look up a protocol's capabilities in its `ProtocolRecord`, instead of testing
- * its name.
- */
+/** Such code must look up a protocol's capabilities in its `ProtocolRecord` instead. */
 test('no source outside the protocol folders names a protocol or compares against a mode name', () => {
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' });
   const sources = files.filter((file) => /\.tsx?$/.test(file));

@@ -78,7 +78,7 @@ test.each([
   "const WALLET = 'paytm';",
   'const PAGES = { trains: Boards };',
   "const PAGES = { 'upi-evening': Payments };",
-])('rejects %s', (code) => {
+])('the check for case-study-specific code rejects %s', (code) => {
   expect(offencesIn('ui/planted.ts', code)).not.toEqual([]);
 });
 
@@ -87,6 +87,6 @@ test.each([
   'const isSame = scenario.name === before.scenario.name;',
   "const isBuiltIn = typeof run.scenario === 'string';",
   "const example = { system: 'upi', try: 'pending' };",
-])('accepts %s', (code) => {
+])('the check for case-study-specific code accepts %s', (code) => {
   expect(offencesIn('ui/planted.ts', code)).toEqual([]);
 });

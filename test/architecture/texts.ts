@@ -32,10 +32,7 @@ function placeholderOf(node: Node): string {
 const languageOf = (name: string): Language | undefined =>
   name === 'en' || name === 'hi' ? name : /^hi-?latn$/i.test(name) ? 'hi-Latn' : undefined;
 
-/**
- * Lists the strings in `code`, each with the language named by its file, field or constant. Other strings in
- * `i18n/` count as English.
- */
+/** Lists the strings in `code`, each with the language of its file, field or constant (English by default). */
 export function textsOf(code: string, file: string): [Language, string][] {
   const { program } = parseSync(file, code, { lang: file.endsWith('x') ? 'tsx' : 'ts' });
   const found: [Language, string][] = [];

@@ -1,7 +1,4 @@
-/**
- * Acceptance criteria for `india-dc-cut` in each mode, over 200 seeds. Runs only with PROVE set; ordinary test
- * runs rely on the Mumbai criteria and `test/engine/india.test.ts`.
- */
+/** Acceptance tests for `india-dc-cut` in each mode, over 200 seeds. Runs only with PROVE set. */
 import { expect, test, vi } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import { expectApBehaviour, expectCpBehaviour, runs } from './many-runs.ts';

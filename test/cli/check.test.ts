@@ -79,9 +79,12 @@ describe('check --json', () => {
     [1, [GOOD, STALE]],
     [1, [SESSIONS]],
     [2, [HALF, STALE]],
-  ])('exits with code %i according to the worst result in the file', async (code, lines) => {
-    expect((await checked(put('code.jsonl', lines.join('\n')))).code).toBe(code);
-  });
+  ])(
+    'exits with code %i, set by the worst result among the file’s histories',
+    async (code, lines) => {
+      expect((await checked(put('code.jsonl', lines.join('\n')))).code).toBe(code);
+    },
+  );
 
   test('reports an undecidable history as null with exit code 3', async () => {
     // Both sessions wrote the same value, so the read’s source is ambiguous.

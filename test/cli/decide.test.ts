@@ -23,7 +23,7 @@ const decide = (...options: string[]) =>
     ...options,
   ]);
 
-test('the `decide` HTML report escapes site names, and the command it cites gives a result per level, failure and site', async () => {
+test('`decide --html` escapes site names and cites a command that reproduces the report', async () => {
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toContain('Choose Raft');

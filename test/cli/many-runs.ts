@@ -27,7 +27,7 @@ export function expectApBehaviour(many: BatchReport): void {
   expect(worst.mean).toBeGreaterThanOrEqual(0.999);
   expect(worst.min).toBeGreaterThanOrEqual(0.99);
   expect(total(many, 'consistency.violated')).toBeGreaterThanOrEqual(0.95 * all);
-  // p5 > 0 means that at least 95% of runs have a violation caused by the partition.
+  // A 5th percentile above 0 means that at least 95% of runs have a violation caused by the partition.
   expect(metrics['consistency.violationsByCause.cut']!.p5).toBeGreaterThan(0);
   expect(metrics['consistency.violationsByCause.bug']!.max).toBe(0);
   expect(metrics['consistency.converged']!.min).toBe(1);

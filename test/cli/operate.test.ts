@@ -1,7 +1,4 @@
-/**
- * Runs `simulate --incident`, `battery` and `swarm` in a child process, because their worker threads need the built
- * bundle.
- */
+/** Runs the commands in a child process, because their worker threads need the built bundle. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -76,7 +73,7 @@ test('simulate --incident --html prints a page in the chosen language', async ()
   expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
 });
 
-test('`battery` passes all six fault tests for a correct scenario, and exits with 1 and a replay link for a buggy one', async () => {
+test('`battery` passes a correct scenario’s six fault tests, and exits with 1 and a replay link for a buggy one', async () => {
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);

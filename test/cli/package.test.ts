@@ -1,6 +1,6 @@
 /**
- * Installs the package into an empty folder with the commands shown in the manual. By default the package contains the
- * app that `npm test` built. With PROVE=1, `npm pack` rebuilds the app, and installing from git is tested too.
+ * Installs the package into an empty folder as the manual describes. PROVE=1 also rebuilds the app and tests installing
+ * from git.
  */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { rmSync, symlinkSync } from 'node:fs';
@@ -59,10 +59,7 @@ const INSTALL_SOURCES = [
 
 const commands = new Map<unknown, Promise<string>>();
 
-/**
- * Prepares each installation source (tarball or git) once; the local and global installation tests share the
- * result.
- */
+/** Prepares each installation source (tarball or git) once, for both the local and the global install test. */
 function installCommand(prepare: (source: string) => Promise<string>): Promise<string> {
   if (!commands.has(prepare))
     commands.set(prepare, prepare(join(scratch, 'sources', prepare.name)));
@@ -137,7 +134,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
     expect(JSON.parse(printed).traceHash).toBe(report.traceHash);
   });
 
-  test('a batch completes on worker threads, which do not start a server', async () => {
+  test('a batch of runs completes, and its worker threads start no web server', async () => {
     const printed = await shellOrThrow(
       `${direct} simulate mumbai --until 1s --runs 2 --json`,
       folder,
@@ -193,7 +190,6 @@ test('the prepare script builds nothing when the repository installs its own dep
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>
     shell('node src/cli/prepare.mjs', clone, { npm_command, npm_config_local_prefix });
   expect(await prepare('ci', clone)).toEqual({ code: 0, stdout: '', stderr: '' });
-  // When the package is installed into another project, `prepare` must build. The error about the missing Vite shows
-  // that it tried.
+  // In another project `prepare` must build. The error about the missing Vite shows that it tried.
   expect((await prepare('ci', scratch)).stderr).toContain("'vite'");
 });

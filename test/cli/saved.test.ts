@@ -55,8 +55,7 @@ test('warns about interventions that fall after the chosen end time', async () =
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // Ending a scenario's timeline early with --until gives no warning; only a timeline longer than the scenario's
-  // `duration` does.
+  // No warning if `--until` cuts off the scenario's own timeline, but one if its `duration` does.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };

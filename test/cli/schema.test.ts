@@ -67,10 +67,9 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
           ...fields(part, [...path, name]),
         ]);
   const paths = fields(RICH);
-  // `[]` is left out: the engine treats an empty array as an object without fields.
+  // Replacement values to try. Not `[]`, which the engine accepts as an empty object.
   const change = fc.constantFrom<unknown>(undefined, null, -1, 0.5, 'x', '', {}, true, 1e9);
-  // Validation errors that JSON Schema cannot express, so the schema may accept a file that the engine rejects with one
-  // of them.
+  // Engine validation errors that JSON Schema cannot express, so the two may disagree on them.
   const beyond = /unknown-(reference|field)|duplicate|contradicts|unreachable|too-|out-of-range/;
   forAll(1_000, fc.constantFrom(...paths), change, (path, value) => {
     const draft = structuredClone(RICH) as unknown as Record<string, unknown>;

@@ -117,15 +117,18 @@ test.each([
   ['gzip;q=0, *', false],
   ['identity', false],
   ['', false],
-])('with Accept-Encoding "%s" a script is compressed: %s', async (accepted, isCompressed) => {
-  const { headers, body } = await sent(`${await started()}assets/long.js`, {
-    'Accept-Encoding': accepted,
-  });
-  expect(headers['content-encoding']).toBe(isCompressed ? 'gzip' : undefined);
-  expect(headers).toMatchObject({ vary: 'Accept-Encoding', 'content-length': `${body.length}` });
-  expect(String(isCompressed ? gunzipSync(body) : body)).toBe(SCRIPT);
-  expect(body.length < SCRIPT.length / 10).toBe(isCompressed);
-});
+])(
+  'with Accept-Encoding "%s", whether a script is gzipped is %s',
+  async (accepted, isCompressed) => {
+    const { headers, body } = await sent(`${await started()}assets/long.js`, {
+      'Accept-Encoding': accepted,
+    });
+    expect(headers['content-encoding']).toBe(isCompressed ? 'gzip' : undefined);
+    expect(headers).toMatchObject({ vary: 'Accept-Encoding', 'content-length': `${body.length}` });
+    expect(String(isCompressed ? gunzipSync(body) : body)).toBe(SCRIPT);
+    expect(body.length < SCRIPT.length / 10).toBe(isCompressed);
+  },
+);
 
 test('each encoding has its own ETag, and images and fonts are not gzipped', async () => {
   const address = await started();

@@ -32,7 +32,6 @@ function start(line: string, cwd: string, more: Environment) {
 export const shell = (line: string, cwd: string, more: Environment = {}): Promise<Finished> =>
   start(line, cwd, more).finished;
 
-/** Resolves to stdout; rejects with all output unless the exit code is 0. */
 export async function shellOrThrow(
   line: string,
   cwd: string,

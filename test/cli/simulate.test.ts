@@ -134,7 +134,7 @@ describe('simulate: a single run', () => {
     const waiting = await commandJson<RunReport>(...trains, '--strategy', 'wait');
     const guessing = await commandJson<RunReport>(...trains, '--strategy', 'guess');
     expect([waiting.mode, guessing.mode]).toEqual(['cp', 'ap']);
-    // There is no partition: the `wait` strategy is slower only because it contacts other replicas first.
+    // Even without a partition, the `wait` strategy is slower, because it contacts other replicas first.
     expect(waiting.latencyMs.read.p50!).toBeGreaterThan(2 * guessing.latencyMs.read.p50!);
     const again = ['simulate', waiting.link!, '--until', '30s'];
     expect(await commandJson<RunReport>(...again)).toMatchObject({
@@ -232,7 +232,7 @@ describe('simulate: exported files', () => {
     return JSON.parse(lines[0]!) as { model: string; init: number; events: FileEvent[] };
   }
 
-  /** Counts successful updates whose base version another successful update also used. */
+  /** Counts forks: successful updates that started from the same version as another one. */
   function forks(events: readonly FileEvent[]): number {
     const seen = events
       .filter(([, type, f]) => type === 'ok' && f === 'update')

@@ -17,7 +17,6 @@ const saved = (text: string): string => put('system.json', text);
 
 const TEXT = await loadText('trains', 'en');
 
-/** Parses a case study file. Returns its record, or the failed parse result. */
 function readSystemFile(text: string) {
   const read = readRunFile(text);
   return read.ok ? systemOf(read.file.run.scenario)?.record : read;
@@ -69,7 +68,7 @@ test('--print includes a case study’s text in the selected language, or in all
   expect(await languages('--all-languages')).toEqual(['en', 'hi-Latn', 'hi']);
 });
 
-test('reports all unknown names at once, each with its line and the valid choices', () => {
+test('reports all unknown names in a case study file at once, each with its line and the valid choices', () => {
   const text = edited({ 'tries.0.host': 'pune', 'text.en': { ...TEXT, 'end.mixed': '{runs}' } });
   const lineOf = (part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
   const hosts = TRAINS.scenario.hosts.map(({ id }) => id).join(', ');
@@ -182,11 +181,14 @@ test.each<[string, string, Record<string, unknown>]>([
     'variants.cut.settings.clients',
     { 'variants.cut.settings': [{ path: 'clients', value: 1 }] },
   ],
-])('reports %s at %s with a line number', (kind, path, changes) => {
-  expect(readSystemFile(edited(changes))).toMatchObject({
-    problem: { kind, path, parameters: { line: expect.any(Number) } },
-  });
-});
+])(
+  'a case study file with the error %s at the field %s is rejected with a line number',
+  (kind, path, changes) => {
+    expect(readSystemFile(edited(changes))).toMatchObject({
+      problem: { kind, path, parameters: { line: expect.any(Number) } },
+    });
+  },
+);
 
 test('a case study printed to a file yields the same measurements as the built-in one', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
@@ -198,7 +200,7 @@ test('a case study printed to a file yields the same measurements as the built-i
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('a metric added to a case study file is measured, and a false claim about it fails', async () => {
+test('a metric added to a case study file is measured, and a wrong expected range for it fails', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);

@@ -5,7 +5,7 @@ import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('prints each of a case study’s claims with its expected range and measured value', async () => {
+test('prints the expected range and the measured value of each metric that a case study makes a claim about', async () => {
   const { code, stdout } = await command(['systems', 'trains', '--runs', '2', '--json']);
   const rows = JSON.parse(stdout) as readonly { readonly id: string; readonly holds: boolean }[];
   expect(rows.find(({ id }) => id === 'cut-cp-north-answered')).toMatchObject({

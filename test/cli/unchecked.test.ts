@@ -63,7 +63,7 @@ test('a CRDT history exported by an earlier release gets the verdict unknown', (
   expect(judgeRecord(record!)).toMatchObject({ why: 'merges', judgement: { verdict: 'unknown' } });
 });
 
-test('concurrent CRDT updates can violate the stock limit (overselling), but are not reported as double booking', () => {
+test('concurrent CRDT sales beyond the stock are reported as overselling, not as double booking', () => {
   const { doubleBooking, overselling } = domainOfRun(reported(MIXED, [TILL, ...APART]).simulation);
   expect(doubleBooking).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 1000, expected: 900 });

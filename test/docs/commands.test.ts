@@ -1,6 +1,6 @@
 /**
- * Runs the commands in the manual's shell blocks. By default only CLI commands run, in this process. With PROVE=1,
- * builds and servers run too, through npm in a fresh copy of the sources.
+ * Runs the commands in the manual's shell blocks: CLI commands by default, and with PROVE=1 also builds and servers, in
+ * a fresh copy of the sources.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { symlinkSync, writeFileSync } from 'node:fs';
@@ -35,7 +35,7 @@ const kindOf = (command: string): Kind | undefined =>
 const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['quick'];
 
 function shortened(command: string, code: number): string {
-  // A command that should fail may need all of its runs to find the violation.
+  // Do not shorten a command that is expected to fail: it may need all its runs to find the violation.
   if (PROVE && code !== 0) return command;
   // The `systems` command checks claims about mean values, so it needs several runs.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
@@ -52,8 +52,8 @@ const folder = mkdtempSync(join(tmpdir(), 'cap-local-manual-'));
 const NEEDS_WORKERS = / (swarm|systems|decide|--incident)\b/;
 
 /**
- * Runs a CLI command in this process and returns its exit code. Worker threads need the bundle, so `simulate` does
- * a single run, and `swarm`, `systems`, `decide` and `--incident` only parse their options.
+ * Runs a CLI command in this process and returns its exit code. Worker threads are unavailable here, so commands that
+ * need them do a single run or only parse their options.
  */
 async function inProcess(command: string): Promise<number> {
   const name = KINDS.quick.exec(command)![1] as keyof typeof CLI_COMMANDS;

@@ -18,7 +18,6 @@ const anchorsOf = ({ text }: Page): string[] =>
       .replaceAll(' ', '-'),
   );
 
-/** Returns a page's relative links, with targets resolved from the repository root. */
 function linksOf({ path, text }: Page) {
   return Array.from(proseOf(text).matchAll(/\]\((?!https?:)([^)]+)\)/g), ([, written]) => {
     const [file = '', anchor] = written!.split('#');
@@ -67,7 +66,7 @@ test('detects a dead link, a dead anchor and a missing source file', () => {
   expect(missingSources(page)).toEqual(['kernel/no.ts']);
 });
 
-test('every page can be reached from the README', () => {
+test('every page of the manual can be reached from the README', () => {
   const reached = new Set([readme.path]);
   for (const path of reached) {
     for (const { target } of linksOf(pageAt(path))) if (target.endsWith('.md')) reached.add(target);

@@ -68,7 +68,7 @@ test('in the side-by-side view, a link cut and a payment apply to all compared r
 }) => {
   const visit = await compared(page);
   const { words } = visit;
-  // Turn off slow motion: only the outcomes matter here.
+  // Select a fixed speed to turn off slow motion: only the outcomes matter here.
   await page.getByRole('button', { name: new RegExp(`^${words.speed.label}`) }).click();
   await page.getByRole('radio', { name: '1x' }).check();
   await page.keyboard.press('Escape');
@@ -103,7 +103,7 @@ test('in the side-by-side view, a link cut and a payment apply to all compared r
   await expect(on.phone(visit, 'asha')).toBeVisible();
 });
 
-test('each compared run shows its correct mode while still being simulated @prove', async ({
+test('each run in a comparison shows its own consistency mode even before its simulation has caught up @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 12 }];

@@ -23,7 +23,7 @@ async function paste(page: Page, table: string): Promise<void> {
   await page.keyboard.insertText(table);
 }
 
-test('the decision tool prints a two-page report in four user actions, and the CLI reproduces its figures', async ({
+test('the decision tool prints a two-page report whose figures the CLI reproduces', async ({
   page,
 }) => {
   await page.addInitScript(
@@ -68,7 +68,7 @@ test('the decision tool names a missing round-trip time, and starts simulating o
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
-test('on a phone, a decision grid cell lists per-city results and opens its run, and Back returns to the grid', async ({
+test('on a phone, a decision grid cell opens its run, and Back returns to the grid', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

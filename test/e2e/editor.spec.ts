@@ -31,7 +31,7 @@ function hashesInNode(run: Run, until: Micros): { prefix: number; trace: string 
   return { prefix: simulation.prefixHash(), trace: simulation.traceHash() };
 }
 
-/** Generated id of the Worli–Vashi link. The BKC–Vashi link has a predefined name. */
+/** The id that the editor generates for the new link between the sites Worli and Vashi. */
 const NEW = 'cable-1';
 
 /** Builds a ring of three sites, each with a host, a replica and a client, plus a cut and its repair. */

@@ -1,7 +1,6 @@
 /**
- * For each fault and input method: apply, undo, redo, and check that repeating it is a no-op. Then check that the
- * shared link replays identically in Node and in a fresh page. `npm test` rotates the input methods over the
- * faults; `prove` tests every combination.
+ * Applies, undoes, redoes and repeats each fault, then checks that its share link replays identically. Only `npm run
+ * prove` tests every fault with every input method.
  */
 import { en as words } from '../../src/i18n/en.ts';
 import { expectSameReplay, openRun, readShareLink, runOf } from './run-by-link.ts';

@@ -1,7 +1,4 @@
-/**
- * Checks the layout on small screens and with large fonts: no text overlaps or is clipped, and no control is
- * clipped or too small. The lists of intro steps and panels to check are imported from the app.
- */
+/** Checks on small screens and with large fonts that no text or control overlaps, is clipped or is too small. */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Run } from '../../src/engine/index.ts';
@@ -31,7 +28,7 @@ const SIZES: readonly Size[] = [
   { name: '320 px', width: 320, height: 640 },
   { name: 'cheap phone', width: 360, height: 640 },
   { name: 'phone', width: 390, height: 844 },
-  // Also matches a projector at 200% zoom.
+  // This size is also that of a projector at 200% zoom.
   { name: 'phone on its side', width: 640, height: 360 },
   { name: '150 %', width: 853, height: 480 },
   { name: '130 %', width: 985, height: 554 },
@@ -47,7 +44,7 @@ async function setSize(page: Page, { width, height, letters = 16 }: Size): Promi
   await browser.send('Page.setFontSizes', { fontSizes: { standard: letters } });
   await browser.detach();
   await page.setViewportSize({ width, height });
-  // Wait a few frames for layout that depends on the page's own measurements.
+  // Wait a few frames, because parts of the layout are computed from measured element sizes.
   await page.evaluate(async () => {
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   });

@@ -39,7 +39,7 @@ async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promi
 
 const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
 
-test('the fault panel applies each fault, reports a repeat as a no-op, and supports undo and redo @touch', async ({
+test('the fault panel can apply, undo and redo each fault, and reports a repeat as a no-op @touch', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -118,7 +118,7 @@ test('the fault panel applies each fault, reports a repeat as a no-op, and suppo
   expect(kinds).toBe('pause resume crash restart skew set set set cut heal move');
 });
 
-test('messages can be blocked one way, both ways or from one host, and held and released @touch @prove', async ({
+test('messages between hosts can be blocked (one way, both ways or from one host), held and released @touch @prove', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -230,8 +230,7 @@ test('faults can be injected and undone by keyboard alone @prove', async ({ page
   await expect(disc).toHaveAccessibleName(/No cable lies under it/);
   await page.keyboard.press('Enter');
   await expect(disc).toBeFocused();
-  // Move the storm (an area of packet loss) until it covers a link. The distance depends on the map's layout, and so on
-  // the font.
+  // Move the packet-loss area until it covers a link. How far that is depends on the map's layout.
   while (/No cable/.test((await disc.getAttribute('aria-label')) ?? '')) {
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowUp');

@@ -80,10 +80,7 @@ const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
 const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.checked];
 
-/**
- * Client Asha pays 50, South Mumbai is partitioned, Asha tries to pay 400, and client Ravi pays 300 and reads his
- * balance.
- */
+/** Client Asha pays 50. Then, across a partition, Asha tries to pay 400 and client Ravi pays 300 and reads. */
 async function crisis(visit: Visit): Promise<void> {
   const { page } = visit;
   await atSpeed(visit, 1);
@@ -246,7 +243,7 @@ test('switching the consistency mode updates the URL, and is undone in order wit
   const visit = await on.freePlay(page);
   await press(visit, '1');
   await expectCut(visit, ISLAND);
-  // The Pay button must not move, whatever text the mode shows.
+  // Record the Pay button's position: it must not move when the mode's text changes.
   const pay = on.payButton(visit, 'asha', 400);
   const at = await pay.boundingBox();
   await expect(async () => {

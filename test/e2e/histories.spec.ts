@@ -38,7 +38,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('.map', 'drop', { dataTransfer: data });
 }
 
-test('a dropped history file gets a verdict per history and a proof of each violation', async ({
+test('a history file dropped on the page gets a result per history, with a proof of each violation', async ({
   page,
 }) => {
   const run = runOf('ap');
@@ -125,7 +125,7 @@ test('the user can override the data model that was inferred from the operations
   await expect(panel.getByText(says.verdicts.violated)).toBeVisible();
 });
 
-test('a dropped scenario file is opened as a run, not checked as a history @prove', async ({
+test('a scenario file dropped on the page is opened as a run, not checked as a history @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);

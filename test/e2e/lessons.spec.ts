@@ -22,7 +22,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
   throw new Error(`Tab does not lead to ${name}`);
 }
 
-test('a link to an exercise’s solution is verified again when opened', async ({ page }) => {
+test('opening a link to an exercise’s solution checks that solution again', async ({ page }) => {
   await page.goto(`/#${solutions['pending twice']}`);
   await expect(text(page, 'Solved.')).toBeVisible();
   await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');

@@ -39,7 +39,6 @@ const MAPS = {
 
 const EVERY_DAY = ['mumbai mouse 1280', 'india touch 360'];
 
-/** Returns the current playback position in seconds. */
 const now = async (page: Page): Promise<number> =>
   Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
 

@@ -110,9 +110,7 @@ test('a URL for the India scenario never shows the Mumbai map while loading', as
   await expect(page.locator('html')).not.toHaveAttribute('data-saw-mumbai');
 });
 
-test('a line joins a client’s details to its map marker on hover, or while its payment is traced @prove', async ({
-  page,
-}) => {
+test('hovering over a client’s details draws a line to its map marker @prove', async ({ page }) => {
   const lines = () => attributes(page, '.map-tether', 'data-to');
   await on.freePlay(page);
   await expect.poll(lines).toEqual([]);

@@ -16,7 +16,7 @@ const words = CATALOGUES.en;
 const REFUSED = words.outcome.refusedBy({ place: shortPlaceName(words, 'nariman-point') });
 const UNDONE = new RegExp(words.notices.undone({ what: '.*' }).split(':')[0]!);
 
-/** Taps the box of a host's value label. The label's whole bounding box would also include its leader line. */
+/** Taps the centre of a host's value label, ignoring the line that joins the label to the host. */
 async function tap(page: Page, host: string): Promise<void> {
   const { left, right, top, bottom } = await boxOf(sign(page, host).locator('.map-flap'));
   await page.touchscreen.tap((left + right) / 2, (top + bottom) / 2);
@@ -60,7 +60,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(menu).toHaveCount(0);
   });
 
-  test('the guided intro shows the verdict once the user has made a payment @prove', async ({
+  test('the guided intro shows the consistency check’s result once the user has paid @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);
@@ -107,7 +107,7 @@ test.describe('on a 360x640 touch screen', () => {
     expect(await boxOf(map)).toEqual(atRest);
     await page.keyboard.press('m');
     await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
-    // Only the southern side's label shows its new status; the map is too short to show both.
+    // The map is too short for both partition sides' status texts, so only the southern one is shown.
     await expect(on.chip(visit, 'south')).toContainText(words.map.statementsBrief['answers-alone']);
     await expect(on.chip(visit, 'north')).toBeVisible();
     expect(await boxOf(map)).toEqual(atRest);
@@ -141,7 +141,7 @@ test.describe('on a 360x640 touch screen', () => {
   });
 
   for (const { id, name } of LANGUAGE_CHOICES) {
-    test(`controls measure at least 44 px on the first screen and 24 px in the compact client rows: ${name} @prove`, async ({
+    test(`controls are at least 44 px on the first screen and 24 px in client rows: ${name} @prove`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);

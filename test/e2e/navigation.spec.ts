@@ -87,7 +87,7 @@ for (const [language, width, height] of [
         await page.goBack();
         await expect(page).toHaveTitle(before);
       }
-      // Use the header's link if there is one, otherwise the switch on the map.
+      // Click the first control that leads to India: the header link, or else the switch on the map.
       const india = on.destination({ page }, names.india).first();
       await expect(india).toBeInViewport({ ratio: 1 });
       await india.click();
@@ -133,7 +133,7 @@ test('reload, Back and Forward work for every page when hosted under a sub-path 
   }
 });
 
-test('Back returns from a case study to the gallery, and from India to the guided intro', async ({
+test('Back returns from a case study to the gallery, and from the India map to the guided intro', async ({
   page,
 }) => {
   await page.goto('./');
@@ -185,7 +185,7 @@ test('switching maps keeps the mode and traffic level', async ({ page }) => {
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('case study tiles in the gallery draw their maps and values once in view, before any preview is simulated', async ({
+test('a case study’s gallery tile draws its map once scrolled into view, without waiting for a simulation', async ({
   page,
 }) => {
   await openFreePlay(page, './?playground');

@@ -1,4 +1,3 @@
-/** Checks that the page works offline after one visit, by really stopping its server. */
 import { fileURLToPath } from 'node:url';
 import { preview } from 'vite';
 import { hi } from '../../src/i18n/hi.ts';

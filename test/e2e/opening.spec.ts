@@ -51,7 +51,7 @@ const byKeyboard = ({ page }: Visit): OpeningActions => {
 /** Replaces the non-breaking spaces before amounts, so that page text matches the message catalogue. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-/** Adds a `next` action that presses Next, because with reduced motion the guided intro never advances by itself. */
+/** Adds a `next` action, because with reduced motion the guided intro advances only when Next is pressed. */
 const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
   ...actions,
   next: async (unless) => {
@@ -59,8 +59,7 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
     const said = await on.caption(visit).innerText();
     if (unless !== null && plain(said).includes(unless)) return;
     if (!(await next.isVisible())) return;
-    // The intro may advance by itself just before the click, which would then skip a step. Swallow the click if that
-    // has happened.
+    // Swallow the click if the intro has just advanced by itself; otherwise it would skip a step.
     const guard = await visit.page.evaluateHandle((sentence) => {
       const controller = new AbortController();
       const swallow = (event: Event): void => {
@@ -157,7 +156,7 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // The intro skips some messages: stepping through all of them would take twice as many presses.
+  // Under 13 captions: the intro skips some network messages, or it would take twice as many presses.
   expect(all.length).toBeLessThan(13);
 });
 

@@ -52,7 +52,7 @@ test('the Operate panel shows the alerts raised by a partition, and prints an in
   await expect(panel).toBeHidden();
 });
 
-test('the dashboard opens a report that accounts for its figures, and a count opens its operations @prove', async ({
+test('the dashboard’s report matches the run’s totals, and clicking a count lists its operations @prove', async ({
   page,
 }) => {
   const run = runOf('ap', { scenario: 'mumbai-island-cut', interventions: [] });
@@ -71,7 +71,7 @@ test('the dashboard opens a report that accounts for its figures, and a count op
   await expect(panel).toContainText(words.operations.of({ n }));
 });
 
-test('a failed test in the fault-test suite (`battery`) opens the run that failed @prove', async ({
+test('clicking a failed test in the fault-test suite (`battery`) opens the run that failed @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'strategy', value: 'hasty' }];
@@ -93,7 +93,7 @@ test('a failed test in the fault-test suite (`battery`) opens the run that faile
   await expect(panel).toContainText(says.checklist.worst.no);
 });
 
-test('Break my system opens two payments that race under QUORUM, and the battery keeps its results @prove', async ({
+test('the “Break my system” search finds two racing payments under QUORUM, without clearing the fault-test results @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 10 }];

@@ -56,7 +56,7 @@ const INJECTIONS: readonly (readonly [directive: string, smuggle: () => void])[]
   ],
 ];
 
-test('each injection attempt is blocked by the expected CSP directive', async ({
+test('each content injection attempt is blocked by the expected CSP directive', async ({
   context,
   page,
 }) => {
@@ -68,7 +68,7 @@ test('each injection attempt is blocked by the expected CSP directive', async ({
   expect(broken).toEqual([]);
   for (const [directive, inject] of INJECTIONS) {
     broken.length = 0;
-    // Most blocked attempts also throw.
+    // Ignore errors: most injections throw when the CSP blocks them.
     await page.evaluate(inject).catch(() => undefined);
     await expect
       .poll(() => broken.join('\n'))

@@ -85,8 +85,7 @@ test('in free play, a presentation remote steps forward and back through events 
   await expect(play).toBeVisible();
   await page.keyboard.press('1');
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  // After stepping back to the link cut, the caption is short and the "viewing the past" banner covers neither side's
-  // label.
+  // Step back to the link cut: the "viewing the past" banner must not cover the partition side's label.
   const time = page.locator('.time-line');
   const cutAt = (await time.getAttribute('aria-valuenow'))!;
   await play.click();
@@ -103,7 +102,7 @@ test('in free play, a presentation remote steps forward and back through events 
   await expect(page.locator('html[data-room]')).toHaveCount(0);
 });
 
-test('a presentation remote alone drives the 20-minute talk from start to end @prove', async ({
+test('the 20-minute presentation can be run from start to end with a presentation remote alone @prove', async ({
   page,
 }) => {
   test.setTimeout(480_000);

@@ -35,8 +35,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
       });
       await expectCut(visit, fibres);
       for (const { name, hosts } of groups) {
-        // Only on the smallest screen may the replica count be shortened to "n/5", to leave room for the side's
-        // status.
+        // Only on the smallest screen may the replica count be shortened to "n/5".
         const copies = words.map.ofCopies({ copies: hosts.length, of: 5 });
         const chip = on.chip(visit, name);
         if (page.viewportSize()?.width === 360) {

@@ -11,12 +11,9 @@ import { expect, test } from './steps/test.ts';
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 360, height: 640 };
 
-/** Selects the overlays on the map, the side column's sections and the bar. */
+/** Selects the layout regions: the map's overlays, the side column's sections and the bottom bar. */
 const PARTS = '.system-story, .map [data-map-overlay], .side > *, .bar';
-/**
- * Selects the layout regions of the side-by-side view. Maps are omitted: on a phone all but one are scrolled out of
- * view.
- */
+/** Selects the side-by-side view's layout regions, except the maps, which a phone scrolls out of view. */
 const COMPARED_PARTS = '.lanes-head > *:not(h1), .lanes-track, .lanes-ends, .bar';
 
 /** Lists the parts that overlap another, extend beyond the window, or have overflowing text. */

@@ -27,7 +27,7 @@ const look: Intervention = {
   act: { kind: 'check', key: 'wallet' },
 };
 
-/** Client Asha pays before the cut is detected, so her write is not replicated and client Ravi gets a stale read. */
+/** Client Asha's write is lost in a not yet detected partition, so client Ravi gets a stale read. */
 const LOST_REPLICATION = runOf('ap', {
   interventions: [
     { kind: 'cut', at: 1_600_000, fibres: ISLAND_CITY },
@@ -101,7 +101,7 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
     await expect(show).toBeFocused({ timeout: 100 });
   }).toPass();
   await page.keyboard.press('Enter');
-  // The cut was already detected, so no message was sent. All three cut links are highlighted.
+  // The write was never sent, as the partition was already detected, so all its cut links are highlighted.
   await expectLit(page, ISLAND_CITY.length);
   await expect(page.getByRole('button', { name: proofEn.backTo({ at: MOMENT }) })).toBeFocused();
   await page.keyboard.press('Escape');

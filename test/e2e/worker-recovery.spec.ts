@@ -1,7 +1,4 @@
-/**
- * Kills the app's workers at random times and checks that playback position, trace hash and timeline branches are
- * restored. Recovery time depends on the machine, so it is reported but not asserted.
- */
+/** Kills workers at random times and checks recovery. Its duration is machine-dependent, so only reported. */
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/share/others.ts';
 import { en } from '../../src/i18n/en.ts';
@@ -34,10 +31,7 @@ async function trackWorkers(page: Page): Promise<void> {
   });
 }
 
-/**
- * Terminates the displayed run's worker after `frames` animation frames. Resolves to the milliseconds until
- * another worker sends a complete (`settled`) frame.
- */
+/** Kills the displayed run's worker after `frames` frames. Resolves to the recovery time in milliseconds. */
 function kill(page: Page, frames: number): Promise<number> {
   return page.evaluate(async (wait) => {
     const { born } = window as unknown as { readonly born: Watched[] };

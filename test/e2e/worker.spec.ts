@@ -61,7 +61,6 @@ test('an unresponsive worker is replaced, and the run continues from the same pl
   await page.addInitScript(() => {
     // Disable the worker that precomputes other modes: its frames would be mistaken for the displayed run's.
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
-    /** The worker that hosts the displayed run. */
     let hosting: Worker;
     const Real = window.Worker;
     window.Worker = class extends Real {

@@ -1,4 +1,3 @@
-/** Tests client retries, the waiting room (admission control), and host queues bounded by request count. */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
@@ -44,7 +43,7 @@ const rate = (at: number, value: number): Intervention => ({
   value,
 });
 
-/** Builds a scenario with `clients` background clients, each paying ₹1 every `gap` ms from 2 s to `end`. */
+/** A scenario with `clients` background clients, each paying ₹1 every `gap` ms from 2 s until `end`. */
 function crowded(
   clients: number,
   gap: number,
@@ -126,7 +125,7 @@ describe('retries', () => {
     },
   );
 
-  test('under overload, retries with the same id debit each acknowledged payment once, and no rejected payment', () => {
+  test('under overload with same-id retries, acknowledged payments are debited once and rejected ones never', () => {
     const retry = { backoff: [100, 400, 800, 1600, 3200].map(ms), id: 'same' as const };
     const run = ran(crowded(90, 500, 2499, { serviceMicros: ms(10), retry }), 15_000);
     expect(run.read({ measure: 'requests', retried: true })).toBeGreaterThan(30);
@@ -154,7 +153,7 @@ describe('the waiting room', () => {
     expect(run.read({ measure: 'availability' })).toBe(1);
   });
 
-  test('a timeline entry can turn it on, and a rate of 0 admits all requests', () => {
+  test('can be turned on mid-run, and is turned off by a rate of 0', () => {
     const run = ran(
       crowded(30, 500, 5999, {}, { timeline: [rate(3000, 10), rate(5000, 0)] }),
       4999,
@@ -205,7 +204,7 @@ describe('the waiting room', () => {
   );
 });
 
-test('a short host queue that counts only client requests answers all it admits, and counts its rejections', () => {
+test('a bounded host queue that counts only client requests rejects the excess instead of letting requests time out', () => {
   const [inputs, requests] = (['inputs', 'requests'] as const).map((queueCounts) => {
     const hosts = HOSTS.map((id) => ({ id, site: id, queue: 2, queueCounts }));
     return ran(crowded(60, 500, 8000, { serviceMicros: ms(8) }, { hosts }), 10_000);
@@ -232,7 +231,7 @@ describe('validation', () => {
     },
   );
 
-  test('a setting path with * applies to every client with that id prefix, and is rejected if none matches', () => {
+  test('a wildcard (*) setting path applies to every matching client, and is rejected if none matches', () => {
     const under = (path: string) =>
       resolveScenario(
         runOf({ scenario: crowded(2, 500, 3000, {}), settings: [{ path, value: 7000 }] }),

@@ -97,7 +97,7 @@ test('asShipped applies the documented defaults of etcd, Cassandra and Dynamo', 
   });
 });
 
-test('with Cassandra’s defaults, hints wait for the next handoff interval', () => {
+test('with Cassandra’s defaults, hinted handoff waits for its next periodic run', () => {
   // Anti-entropy is off, so only hinted handoff makes the replicas converge.
   const scenario = own({
     mode: 'tunable',
@@ -118,7 +118,7 @@ test('with Cassandra’s defaults, hints wait for the next handoff interval', ()
     return simulated(run, ms(11_000)).measures().convergedAt ?? Infinity;
   };
   expect(caughtUp('return')).toBeLessThan(ms(6000));
-  // Handoff runs every 4 s from the start, so next at 8 s.
+  // Hinted handoff runs every 4 s, so the replica catches up just after 8 s.
   expect(caughtUp('interval')).toBeGreaterThanOrEqual(ms(8000));
   expect(caughtUp('interval')).toBeLessThan(ms(9000));
   expect(shipped({ mode: 'tunable' })).toMatchObject({ handOffAt: 'interval' });

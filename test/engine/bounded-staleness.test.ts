@@ -39,10 +39,10 @@ const CUT: Intervention[] = [
   { kind: 'heal', at: 14 * SECOND, fibres: ['bc', 'ca'] },
 ];
 
-test('a read’s reported age is near zero when connected, and grows with the partition', () => {
+test('a read’s reported staleness is near zero while connected, and grows during a partition', () => {
   const reads = played(scenarioWith({ age: true }, CUT)).filter(({ op }) => op.f === 'read');
   const ages = reads.map((read) => (read.invokedAt - asOf(read)!) / SECOND);
-  // The reported age is at most one heartbeat round trip plus one heartbeat interval.
+  // While connected, the reported age (in s) is at most a heartbeat interval plus its round trip.
   for (const i of [0, 1, 4]) expect(ages[i]).toBeLessThan(0.15);
   expect(ages[2]).toBeCloseTo(3, 0);
   expect(ages[3]).toBeCloseTo(6, 0);

@@ -8,7 +8,7 @@ import { operationId } from '../../src/engine/model.ts';
 import { asciiHistory } from '../property/ascii-histories.ts';
 import { litmus } from '../property/litmus.ts';
 
-test('the checker keeps evidence only for recently retired (superseded) versions', () => {
+test('the checker keeps evidence only for recently superseded versions', () => {
   const retired = new RetiredVersions();
   // Clients 0 and 1 stop after 100 operations; client 2 continues.
   const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
@@ -56,7 +56,7 @@ test('after a mode switch, a pre-switch version is readable until a newer one is
   ).toBe(7);
 });
 
-test('the checker accepts a version it never saw written only once, and only if it predates the mode switch', () => {
+test('the checker admits a version with no known write only once, and only if it predates the mode switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

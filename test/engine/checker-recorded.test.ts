@@ -7,10 +7,7 @@ import { linearizable } from '../property/checker-oracle.ts';
 import { didRead, didUpdate, didWrite } from '../property/history-rows.ts';
 import type { Row } from '../property/history-rows.ts';
 
-/**
- * Converts recorded-file rows to events. Written values are unique, so a value identifies its write. An update's
- * ok carries [seen, new]; a declined update completes as an ok read.
- */
+/** Converts a recorded history's rows to events. Each value is written once, so it identifies its write. */
 function eventsFrom(rows: readonly Row[]): HistoryEvent[] {
   const writer = new Map<number, number>([[0, 0]]);
   const open = new Map<Row[0], number>();
@@ -66,7 +63,7 @@ describe('recorded histories', () => {
   );
 });
 
-/** Each history becomes non-linearizable at its last event, for a single reason. */
+/** Histories that are linearizable until their last event, each with the kind of violation it causes. */
 const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])[] = [
   [
     'two payments from one version, and no cut at all',
@@ -242,7 +239,7 @@ const KNOWN_GOOD: readonly (readonly [string, readonly Row[]])[] = [
   ],
 ];
 
-test.each(KNOWN_GOOD)('accepts %s', (_, rows) => {
+test.each(KNOWN_GOOD)('the checker accepts the linearizable history: %s', (_, rows) => {
   expect(linearizable(eventsFrom(rows))).toBe(true);
   expect(firstViolation(rows)).toBeNull();
 });

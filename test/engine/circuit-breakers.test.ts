@@ -44,6 +44,6 @@ test('a half-open breaker stays half-open until its own trial request ends', () 
   expect(letsIn(trying, 1000)).toBe(false);
   expect(letsIn(timeouts(1, trying, 110), 1000)).toBe(false);
   expect(letsIn(recordBreakerTimeout(trying, 'bank', TRIAL, SETTINGS, 150), 250)).toBe(true);
-  // `false` says that the half-open breaker's trial request is no longer running, so another trial is admitted.
+  // `false` means that the breaker's earlier trial request has ended, so a new trial is admitted.
   expect(entered(trying, ['bank'], 200, false)).not.toBeNull();
 });

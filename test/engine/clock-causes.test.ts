@@ -17,7 +17,7 @@ interface Clocks {
   readonly acts: readonly Intervention[];
 }
 
-/** Returns the metrics of a run on three fully connected replicas, with clients Asha and Ravi at the first two. */
+/** Measures a run on three fully connected replicas, with one client at each of the first two. */
 function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
   const fibre = (a: string, b: string) =>
     ({ id: `${a}-${b}`, a, b, latency: { kind: 'constant', micros: ms(5) } }) as const;
@@ -47,7 +47,7 @@ function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
 
 describe('Raft leases', () => {
   const ALONE = ['worli-bkc', 'worli-vashi'];
-  /** The leader (at Worli) is isolated at 3 s. Client Ravi pays once there is a new leader, then client Asha reads. */
+  /** The leader is isolated at 3 s. One client pays at the new leader, then another reads at the old one. */
   const read = (raft: RaftScenarioSettings, drifts: readonly number[], more: Intervention[] = []) =>
     measured({
       drifts,

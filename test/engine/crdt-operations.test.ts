@@ -68,7 +68,7 @@ test.each(['cp', 'tunable', 'ap'] as const)(
   },
 );
 
-test('a client that saw a list item can remove it at another replica, and it stays removed after the repair', () => {
+test('a list item can be removed at another replica than the one it was read from, and stays removed after a heal', () => {
   const add = act(ms(11_000), 'meera', 'list', 'add', { item: 'rangoli' });
   const simulation = played({ timeline: [] }, ms(14_000), [
     { kind: 'cut', at: ms(10_000), fibres: CUT },
@@ -210,7 +210,7 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
   }
 });
 
-test('validation rejects blind writes to a CRDT, and workloads that write to a list', () => {
+test('validation rejects overwriting a CRDT, and background workloads that write to a list', () => {
   const [buyer] = merging.clients.filter(({ service }) => service === 'seats');
   const refusedWith = (more: object, service = 'seats'): string | null => {
     const workload = { ...buyer!.workload!, ...more };
@@ -260,7 +260,7 @@ test('each data type accepts only the merge rules and units that apply to it', (
   expect(refusal({ kind: 'counter', join: merge, unit: 'likes' })).toBeNull();
 });
 
-test('a live intervention is accepted exactly when a run containing it would pass validation', () => {
+test('an intervention is accepted mid-run exactly when it would pass validation in a run file', () => {
   const simulation = played({ ...merging, timeline: [] }, ms(100), []);
   const asks = (client: string, key: string, change: Replacement | Change): Intervention =>
     update(ms(200), client, key, change);

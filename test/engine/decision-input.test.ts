@@ -131,12 +131,12 @@ describe('a table of round trips', () => {
     ]);
   });
 
-  test('reports the corner cell of a triangular table as skipped if the diagonal holds plausible local latencies', () => {
+  test('skips the top-left cell as a label if the diagonal holds plausible within-site latencies', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
 
-  test('warns if times between sites appear to have shifted into the diagonal', () => {
+  test('warns if a time within a site exceeds one between sites, which suggests shifted columns', () => {
     const { warnings } = pasted('\tB\tC\nB\t30\nC\t25\t40');
     expect(warnings).toEqual([
       expect.stringContaining('within B, 30 ms, is longer than the one to C'),
@@ -144,7 +144,7 @@ describe('a table of round trips', () => {
     ]);
   });
 
-  test('with fifty regions, is read for a chosen subset, and rejected as too large without one', () => {
+  test('with fifty regions is rejected as too large unless a subset of them is chosen', () => {
     const names = [
       'Central India',
       'Singapore',
@@ -189,7 +189,7 @@ describe('a decision file', () => {
       1,
     );
 
-  test('gets estimates for the round-trip times that it omits, and they are reported as estimates', () => {
+  test('gets estimates, marked as such, for the round-trip times that it omits', () => {
     const { decision, warnings } = fromFile(
       fileOf({ data: 'Stock', deadline: '250 ms', levels: ['raft'] }),
     );

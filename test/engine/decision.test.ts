@@ -37,10 +37,7 @@ const cell = (level: DecisionLevel, failure: string) =>
 
 describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG }, () => {
   const NO = Infinity;
-  /**
-   * Each row: a failure, then the expected latency in ms per city for one quorum round (5 of 9 replicas), then for Raft
-   * led from Mumbai.
-   */
+  /** Rows: a failure, each city's expected ms for one quorum round, and the same for Raft led from Mumbai. */
   const CALCULATED = [
     ['none', [25, 30, 25], [25, 55, 50]],
     ['off:Mumbai', [NO, 40, 40], null],
@@ -87,7 +84,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
     expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
   });
 
-  test('the recommended level changes at the reported threshold of failure hours', () => {
+  test('the recommended level changes when the hours of failure cross the reported threshold', () => {
     const { rival } = engine.recommend(plan, grid());
     const chosenAt = (hours: number) => {
       const decision = decisionWith({ hours: { ...DEFAULT_DECISION.hours, [rival!.kind]: hours } });
@@ -100,7 +97,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
     ]);
   });
 
-  test('a level that lacks the required guarantee is ruled out even if no run violated it, and the closest levels are listed', () => {
+  test('a consistency level without the required guarantee is ruled out even if no simulated run violated it', () => {
     const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
     const rows = plan.rows.slice(2).toReversed();
     const { standings, chosen, nearest } = engine.recommend({ ...plan, rows }, [grid()[3]!, clean]);
@@ -118,8 +115,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
 
   test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
     const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-    // Give LOCAL_QUORUM (row 3) a lost write in the fault-free case. Without one it is always cheaper, and there is no
-    // break-even point.
+    // Give LOCAL_QUORUM (row 3) a lost write even without faults, or it would always be the cheaper level.
     const [calm, ...others] = grid()[3]!;
     const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
     const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
@@ -252,10 +248,7 @@ test.each([
   },
 );
 
-/**
- * Expected maximum writes per second. At 1 ms per message, it is 1000 divided by the busiest host's messages per write:
- * 9, 29/9 and 19/9.
- */
+/** Expected peak writes per second: 1000 messages/s divided by the busiest host's messages per write. */
 const CEILINGS = [
   ['RAFT', 1000 / 9],
   ['QUORUM', 9000 / 29],

@@ -60,7 +60,7 @@ describe('a timeline entry with an id', () => {
     expect(hashOf(scripted)).not.toBe(hashOf(having()));
   });
 
-  test('can be moved past later entries by --set, and switched off by a link’s setting', async () => {
+  test('can be rescheduled by --set, and disabled by a setting in a share link', async () => {
     const hash = async (run: Run, ...options: string[]) => {
       const printed = await simulate([`#${linkOf(run)}`, '--json', ...options]);
       return JSON.parse(typeof printed === 'string' ? printed : printed.text).traceHash;
@@ -71,7 +71,7 @@ describe('a timeline entry with an id', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('a strategy that switches the entry off loses its guarantee if a setting switches it back on', () => {
+  test('voids a strategy’s guarantee if the strategy disables the entry and a setting re-enables it', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -109,7 +109,7 @@ describe('a list as a setting value', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('lets a strategy set the Raft voters, and so which side of a partition stays available', () => {
+  test('lets a strategy choose the Raft voters, which decide the available side of a partition', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);
@@ -157,7 +157,7 @@ describe('the merge rule `join: greatest`', () => {
     invariants: [{ name: 'nothing-lost', promisedIn: [] }],
   };
 
-  test('keeps the greater of two concurrent writes, where last write wins keeps the later', () => {
+  test('keeps the greater of two concurrent writes, whereas last-write-wins keeps the later', () => {
     expect(balancesOf(played(apart).simulation, 'main')).toEqual([2, 2, 2]);
     const { simulation, report } = played(apart, GREATEST);
     expect(balancesOf(simulation, 'main')).toEqual([3, 3, 3]);

@@ -54,7 +54,7 @@ describe('a wallet of Rs 100', () => {
       [i + 1, 'ok'],
     ]);
 
-  test('an overselling report blames the fewest earlier sales needed to exceed the stock', () => {
+  test('an overselling report cites only as many earlier payments as are needed to exceed the balance', () => {
     const { overselling } = judgedAfter(...sold(60, 10, 40));
     expect(overselling!.first).toMatchObject({ at: 2, found: 110, expected: 100, blame: [0, 1] });
     const more = judgedAfter(...sold(10, 5, 60, 40)).overselling;
@@ -73,7 +73,7 @@ describe('a wallet of Rs 100', () => {
     expect(overselling!.first).toMatchObject({ found: 120, expected: 100 });
   });
 
-  test('a blind write makes the overselling verdict unknown', () => {
+  test('overwriting the balance without reading it makes the overselling check inconclusive', () => {
     const { overselling } = judgedAfter([9, 'write'], [9, 'ok'], ...sold(120));
     expect(overselling).toMatchObject({ verdict: 'unknown', checked: 0 });
   });

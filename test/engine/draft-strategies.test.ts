@@ -18,7 +18,7 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/** A scenario whose strategies (named sets of settings) mention an id in every position that can hold one. */
+/** A scenario whose strategies (named sets of settings) use ids in every possible position. */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a key renamed so that it no longer matches its prefix keeps the strategy settings for that prefix', () => {
+test('a key configured by prefix keeps its strategy settings when renamed to a name outside that prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {

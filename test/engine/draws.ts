@@ -3,7 +3,7 @@ import type { Run } from '../../src/engine/index.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { simulated } from './runs.ts';
 
-/** Returns a run's random draws by name, and its requests. A repeated draw must give the same value. */
+/** Returns a run's random draws by name, and its requests. Draws with the same name must be equal. */
 export function drawsAndRequests(run: Run, until: number) {
   const drawn = new Map<string, number>();
   const recorder = ({ purpose, key, value }: RecordedDraw): void => {

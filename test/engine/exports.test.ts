@@ -31,7 +31,7 @@ test('isUnfinishedScenario accepts wrong values, but not a wrong shape', () => {
   expect(engine.isUnfinishedScenario({ ...engine.mumbai, sites: 'none' })).toBe(false);
 });
 
-test('isWhole is false while a host is down', () => {
+test('isWhole, which reports a fault-free system, is false while a host is down', () => {
   const interventions = [{ kind: 'crash', at: ms(100), host: 'worli' } as const];
   const simulation = engine.createSimulation(runOf({ interventions }));
   expect(engine.isWhole(simulation)).toBe(true);

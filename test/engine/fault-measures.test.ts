@@ -77,7 +77,7 @@ test('hold: a stale read is attributed to the held message', () => {
   const simulation = play(3500, acts);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
-  // The lag runs from the write's arrival (by 2,050 ms) to the stale read's reply (about 2,302 ms).
+  // `lag` spans from the write's arrival (by 2,050 ms) to the stale reply (about 2,302 ms).
   expect(cause.lag).toBeGreaterThan(240 * MS);
   expect(cause.lag).toBeLessThan(300 * MS);
   expect(simulation.history.at(-1)!.seen?.data).toBe(500);
@@ -125,8 +125,7 @@ test('a request to a paused replica counts toward neither total nor sticky avail
     { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
   ]);
   const one = { answered: 1, closed: 1 };
-  // Sticky availability ignores this request, because its replica was paused when it was sent, although not when it
-  // arrived.
+  // The replica resumed and answered, but was paused at send time, so sticky availability omits the request.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 

@@ -80,7 +80,7 @@ describe.each(MODES)('interventions under %s', (mode) => {
   });
 });
 
-test('simulation.faults lists the active faults and omits whatever is at its default', () => {
+test('simulation.faults lists only the active faults', () => {
   const simulation = simulated(run('ap'), SECOND);
   const none = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
   expect(simulation.faults).toEqual(none);

@@ -51,8 +51,7 @@ describe('money conservation', () => {
   test('a debit for a payment that has already failed counts as lost money, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // Find the payment coordinator's first leader. Its debit will be delayed until the next leader has reversed the
-    // payment.
+    // Find the coordinator's leader, whose debit will be delayed until its successor has reversed the payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
       ({ slot, service }) => service === 0 && leader.facts(slot)!.role === 'leader',
@@ -85,8 +84,7 @@ describe('money conservation', () => {
   ])(
     'reports an overdraft only if a saga cancels a credit that was already spent (payee pays Rs %i)',
     (amount, spentCredits) => {
-      // The payee's bank applies a credit but its reply is lost, so the saga cancels it. The payee (client Kabir)
-      // spends the money before the cancellation arrives.
+      // The credit's reply is lost, so the saga cancels it, but the payee spends the money first.
       const acts: Intervention[] = [
         ...lostAnswer,
         { kind: 'cut', at: ms(5000), fibres: ['bank-delhi-line'] },

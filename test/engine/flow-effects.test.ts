@@ -14,10 +14,7 @@ const scenario = {
   clients: microservices.clients.slice(0, 2),
 };
 
-/**
- * Builds a run in which `client` orders food at 1 s, so the kitchen service is called at 6 s. Client Kabir's dish is
- * sold out.
- */
+/** A run in which `client` orders food at 1 s, so the saga calls the kitchen at 6 s. Client Kabir's dish is sold out. */
 function order(client: string, strategy: string | null, ...faults: Intervention[]): Run {
   const change = { kind: 'pay', amount: 200 } as const;
   const act = { kind: 'change', key: `pay:${client}`, change } as const;
@@ -41,7 +38,7 @@ test('a saga stage with a delay stays in progress for that time, then makes its 
   expect(Math.floor((cook!.askedAt - charge!.answer!.at) / ms(100))).toBe(50);
 });
 
-test('a lost saga call is abandoned and never applied without retries, but is applied with them', () => {
+test('a saga call lost in the network is applied only if retries are enabled', () => {
   const unfed = { applied: ['charge'], notApplied: ['cook'] };
   const once = simulated(order('meera', 'dual-write', ...off('kitchen')));
   expect(count(once, unfed)).toBe(1);
@@ -50,7 +47,7 @@ test('a lost saga call is abandoned and never applied without retries, but is ap
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a compensated call counts as not applied, and a call to a crashed service as neither applied nor not applied', () => {
+test('a compensated saga call counts as not applied, and a call to a crashed service as undetermined', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);

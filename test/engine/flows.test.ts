@@ -28,7 +28,7 @@ const bank = (host: string, key: string): ServiceSettings => ({
   raft,
 });
 
-/** Builds a scenario with the payment coordinator and client Asha's bank on host a, and client Ravi's bank on host b. */
+/** A scenario with the payment coordinator and the payer's bank on host a, and the payee's bank on host b. */
 function shop(keys: KeySettings, timeline: Intervention[] = [], more = {}): Scenario {
   const services: Scenario['services'] = {
     shop: {
@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment that exceeds the at-risk limit goes to the onExceeded stage', () => {
+  test('a payment beyond the limit on money at risk goes to the `onExceeded` stage', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -215,7 +215,7 @@ describe('a checkout saga that reserves an item from a ledger, then charges for 
     });
   });
 
-  test('an undo cancels the withdrawal that it targets, even if the undo arrives first', () => {
+  test('an undo cancels its withdrawal even if it arrives before that withdrawal', () => {
     const { initial, change, join } = KINDS.ledger;
     const take = { kind: 'act', name: 'take', fields: { amount: 1 } } as const;
     const undone = change(

@@ -103,7 +103,7 @@ test('inspecting a crashed replica returns undefined', () => {
 });
 
 test.each<Mode>(['cp', 'ap'])(
-  'under %s, a protocol event formatted alone matches its line in the event log',
+  'under %s, formatting a single protocol event gives the same line as the event log',
   (mode) => {
     const run = runOf({ scenario: 'mumbai-island-cut', mode });
     const simulation = simulated(run, CUT_OFF + 5_000_000, { notes: true });

@@ -20,7 +20,7 @@ test('Raft violates no invariant during a partition or after its repair', () => 
   expect(brokenBy('cp', HEALED, true)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
 });
 
-test('during a partition Dynamo double-spends, even before its divergence counts as a convergence violation', () => {
+test('Dynamo double-spends during a partition, although convergence is not yet violated', () => {
   const cut = brokenBy('ap', CUT_OFF, false);
   expect(cut.spentTwice).toBeGreaterThan(0);
   expect(cut.linearizable).toBeGreaterThan(cut.spentTwice);

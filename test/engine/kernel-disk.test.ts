@@ -24,7 +24,7 @@ test('a background write does not delay sends, and the replica is notified after
     '200 0 sends b to 1',
     '300 0 sends c to 1',
     '600 0 sends after a to 1',
-    // One sync covers b and c, so there is one notification.
+    // Records b and c are synced together, so only c triggers a send.
     '1100 0 sends after c to 1',
   ]);
   expect(heard).toEqual([false, false, false, 'a', 'c']);

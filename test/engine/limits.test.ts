@@ -1,7 +1,4 @@
-/**
- * A request that hits a configured limit fails and names the limit. Only a request refused for insufficient funds
- * counts as answered (`declined`).
- */
+/** A request that hits a configured limit counts as failed; one refused for lack of funds as `declined`. */
 import { describe, expect, test } from 'vitest';
 import { findingWarnings } from '../../src/cli/findings-text.ts';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
@@ -43,7 +40,7 @@ test('a single payment above the partition spending limit fails even when there 
 });
 
 test.each(['wallet', 'ledger'] as const)(
-  'a plain %s declines an overdrawing payment, but accepts an overdrawing negative add',
+  'a plain %s declines a payment above its balance, but lets a negative `add` take it below zero',
   (kind) => {
     const { simulation, answers } = reported(triangle({ mode: 'cp', keys: { stock: { kind } } }), [
       pays(2000, 'east', 901),

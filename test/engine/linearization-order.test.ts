@@ -6,7 +6,7 @@ import { ISLAND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';
 const answered = ({ outcome }: OperationRecord): boolean =>
   outcome === 'ok' || outcome === 'declined';
 
-/** Replays an order and lists where it contradicts the values read or real time. */
+/** Replays operations in `order` and lists any that contradict the values read or real-time order. */
 function faults(order: readonly OperationRecord[]): string[] {
   const found: string[] = [];
   let now = 0;

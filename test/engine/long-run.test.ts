@@ -48,7 +48,7 @@ test('snapshots bound the Raft log and journal over a one-hour run without chang
   const short = createSimulation(hour(AFTER));
   const bounded = most(short);
   expect(bounded.applied).toBeGreaterThan(10 * AFTER);
-  // Compaction happens one step after the log exceeds the threshold, hence the slack.
+  // The log is compacted just after it exceeds the threshold (`AFTER`), so allow a small excess.
   expect(bounded.entries).toBeLessThanOrEqual(AFTER + 2);
   expect(bounded.records).toBeLessThanOrEqual(AFTER + 4);
 

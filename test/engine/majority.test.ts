@@ -1,6 +1,6 @@
 /**
- * Majority availability counts a majority of the voters under Raft, including after a membership change, and of
- * the key's replicas under Dynamo. A correct system must always satisfy it.
+ * Majority availability: a request must succeed if it can reach a majority of Raft's current voters, or of the key's
+ * Dynamo replicas.
  */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, ServiceSettings } from '../../src/engine/index.ts';

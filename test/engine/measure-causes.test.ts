@@ -11,10 +11,7 @@ function onlyViolation(harness: MeasureHarness): FoundViolation {
   return violations[0]!;
 }
 
-/**
- * Returns the cause of the run's only violation, without its `reader` and `at` fields, which the last tests in
- * this file cover.
- */
+/** The cause of the run's only violation, without the `reader` and `at` fields, which are tested separately. */
 function onlyCause(harness: MeasureHarness): Omit<ViolationCause, 'reader' | 'at'> {
   const { reader: _reader, at: _at, ...cause } = onlyViolation(harness).cause;
   return cause;
@@ -55,7 +52,7 @@ test('attributes a stale read to lag when the replication message was still in f
   harness.wait(5_000);
   harness.check(1);
   harness.deliver(copy);
-  // The read was served 1 µs after its invocation.
+  // The lag is 1 µs short of 25 ms, because the read was served 1 µs after its invocation.
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'lag', lag: 24_999, missed: paid });
 });
 
@@ -132,7 +129,7 @@ test('attributes a stale read to a lost hint only if the hint was for the servin
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('if several replicas served a stale read, the cause names the one that the write would have reached first', () => {
+test('if several replicas served a stale read, the cause names the one that the write was due to reach first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

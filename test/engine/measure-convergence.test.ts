@@ -10,8 +10,7 @@ test('replicas have converged once all hold the newest version that existed at t
   harness.hold(1, north, 0);
   expect(harness.measures().convergedAt).toBeNull();
   harness.heal(0);
-  // Replica 0 now receives `north`, the newest version at the heal. That completes convergence, even though a later
-  // write follows.
+  // Delivering `north`, the newest version at the heal, completes convergence; later writes do not undo it.
   harness.deliver(harness.send(north, 1, 0));
   harness.pay(2);
   expect(harness.measures().convergedAt).toBe(harness.now - 1);
@@ -56,7 +55,7 @@ test('a crashed replica is ignored for convergence until it restarts', () => {
   expect(harness.measures().convergedAt).toBe(harness.now);
 });
 
-test('without a heal, convergence is measured from ten seconds before the end of the run', () => {
+test('in a run without a heal, convergence is checked only in the last ten seconds', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   for (const to of [1, 2]) harness.deliver(harness.send(paid, 0, to));

@@ -32,7 +32,7 @@ test('a write replaced by its descendant is not lost', () => {
   const second = harness.pay(1);
   harness.deliver(harness.send(second, 1, 0));
   harness.deliver(harness.send(second, 1, 2));
-  // A session's write descends from the version it last read, on any replica.
+  // Read first, so that the next payment at replica 2 descends from the version read.
   harness.check(2);
   const third = harness.pay(2);
   for (const to of [0, 1]) harness.deliver(harness.send(third, 2, to));
@@ -40,7 +40,7 @@ test('a write replaced by its descendant is not lost', () => {
   expect(harness.measures().agree).toBe(true);
 });
 
-test('an acknowledged write discarded for an older timestamp is reported as lost to clock skew', () => {
+test('an acknowledged write discarded because its timestamp is lower is reported as lost to clock skew', () => {
   const harness = new MeasureHarness();
   const ahead = harness.pay(1, 61_000_000);
   for (const to of [0, 2]) harness.deliver(harness.send(ahead, 1, to));

@@ -21,7 +21,7 @@ test.each(['ledger', 'counter'] as const)(
       isolation('block', 1150, 'north'),
       { kind: 'restart', at: ms(1200), host: 'north' },
       pays(2000, 'north', 7),
-      // Unblock the links one at a time, so that north and east reach the same version vector through different merges.
+      // Unblock links one by one, so that north and east reach one version vector by different merges.
       isolation('unblock', 3000, 'north', ['west']),
       isolation('unblock', 6500, 'east', ['north']),
       isolation('unblock', 9000, 'east', ['west']),

@@ -78,7 +78,7 @@ test.each([1, 2, 3, 4, 5, 6])(
 );
 
 test.each([1, 2, 3])(
-  'an uncommitted write from an earlier Raft log does not displace a write in the next log: seed %i',
+  'after two mode switches, an uncommitted write from the old Raft log does not displace a new write: seed %i',
   (seed) => {
     const run = started('shared', 'cp', seed);
     run.runUntil(ms(5000));

@@ -134,7 +134,7 @@ describe.each<Mode>(['cp', 'ap'])('message interventions under %s', (mode) => {
   });
 });
 
-test('when a hold on a since-dropped message expires, it does not release another held message', () => {
+test('when the hold on a message that was later dropped expires, other held messages stay held', () => {
   const copy: MessageAct['message'] = { class: 'copy', between: ['bkc', 'worli'], serves: ASHA };
   const interventions = [
     PAYMENT,
@@ -204,7 +204,7 @@ describe('a message intervention replayed in the other mode', () => {
     expect(quick.faults.messages).toEqual({ held: {}, inVain: acts.map(({ at }) => at) });
   });
 
-  test('has no effect on a forward to the leader, since AP has no leader', () => {
+  test('has no effect under AP if it targeted a forward to the leader, since AP has no leader', () => {
     const quick = again('cp', 'forward');
     expect(firstOperation(quick).outcome).toBe('ok');
     expect(quick.faults.messages?.inVain).toHaveLength(1);

@@ -1,6 +1,6 @@
 /**
- * Checks that across a mode switch every acknowledged payment is either carried over or reported as lost. Each
- * payment is a distinct power of two, so the final balance shows which were applied.
+ * Checks that a mode switch keeps each acknowledged payment or reports it lost. Amounts are distinct powers of two, so
+ * the balance shows which were applied.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -60,8 +60,7 @@ test('under random switches and faults, every acknowledged payment is carried ov
 
 test('a write is not reported as lost when two unapplied log entries build on it at a mode switch', () => {
   const interventions: Intervention[] = [
-    // A client sends one request at a time, so only its first is sent. The others consume operation ids, which seed the
-    // delays that reproduce the bug.
+    // Extra payments that are never sent but use up operation ids, which seed the delays that expose the bug.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
     switchTo('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
@@ -128,7 +127,7 @@ test('after a switch to AP, a conflict with a commit that the minority missed is
   expect(lostWrites).toMatchObject([{ version: ravi!.id, cause: 'mode-switch' }]);
 });
 
-test('the consistency verdict since a mode switch counts only conflicts between operations after the switch', () => {
+test('the consistency check since a mode switch ignores conflicts with operations from before the switch', () => {
   const acts = [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -159,7 +158,7 @@ describe('after a mode switch, the replicas reported as behind', () => {
     simulation.runUntil(ms(7500));
     return simulation.measures().divergence.differing.flatMap(({ slots }) => slots);
   };
-  // Enough payments to make the old log longer than the new one.
+  // Enough payments to make the Raft log before the mode switch longer than the one after it.
   const paid = Array.from({ length: 20 }, (_, i) => pay(ms(1000) + 40_000 * i, 'asha', 1));
   const later = pay(ms(6000), 'ravi', 10);
 
@@ -175,7 +174,7 @@ describe('after a mode switch, the replicas reported as behind', () => {
     ['cp', ['ap']],
     ['cp', ['ap', 'cp']],
   ] as const)(
-    'include only a replica that was paused under %s and missed the switches %j',
+    'are only the one that was paused under %s and missed the switches %j',
     (first, turns) => {
       const pause: Intervention = { kind: 'pause', at: ms(2000), host: 'nariman-point' };
       const switches = turns.map((next, i) => switchTo(next, ms(3000 + 1000 * i)));

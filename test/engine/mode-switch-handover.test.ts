@@ -40,16 +40,15 @@ test('on a mode switch, a Raft replica hands over the state after applying its w
   ]);
 });
 
-test('versions carried over a mode switch but never logged are ordered before those in the Raft log', () => {
+test('versions inherited at a mode switch but not yet in the Raft log rank as older than logged ones', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
-  // Deliver the pre-vote and vote round trips, then the new leader's two appends: its no-op, and its data from before
-  // the mode switch.
+  // Deliver the pre-vote and vote round trips, then the leader's appends of its no-op and inherited data.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);
-  // Forwarding carried-over versions belongs to no client operation.
+  // A message that forwards versions inherited at the mode switch serves no client operation (id 0).
   expect(cluster.protocol.serves(cluster.take(1, 0, 'forward').message)).toBe(0);
   const left = exportVersions(cluster.state(1), createMerging(createRegisters({}), [0, 1]));
   expect(left.map(({ key, value }) => [key, value.data])).toEqual([
@@ -63,7 +62,7 @@ test('versions carried over a mode switch but never logged are ordered before th
   expect([y[1], z[1]]).toEqual([1, 1]);
 });
 
-test('of two versions from the same Raft log, the later one’s version vector descends from the earlier one’s', () => {
+test('version vectors derived from a Raft log preserve the log’s order', () => {
   const versions = [5, 7].map((index): HeldVersion => ({ ...version('x', 1), stamp: [1, index] }));
   const [earlier, later] = inherit(0, dynamoConfig([0, 1, 2]), versions, 0).map((record) =>
     record.kind === 'applied' ? record.version.vector : [],

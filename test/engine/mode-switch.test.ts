@@ -103,7 +103,7 @@ describe('a replica that misses a mode switch', () => {
   test.each([
     ['cp', 'ap'],
     ['ap', 'cp'],
-  ] as const)('by being down switches from %s to %s on restart', (before, after) => {
+  ] as const)('because it is down switches from %s to %s on restart', (before, after) => {
     const simulation = played(before, ms(4000), [
       pay(ms(1000), 'asha', 100),
       crash(ms(2000), 'nariman-point'),
@@ -139,7 +139,7 @@ describe('a replica that misses a mode switch', () => {
     expect(balances(simulation)).toEqual(same(570));
   });
 
-  test('by being paused switches when it resumes', () => {
+  test('because it is paused switches when it resumes', () => {
     const simulation = createSimulation(
       runWith('cp', [
         { kind: 'pause', at: ms(1000), host: 'worli' },
@@ -220,14 +220,14 @@ describe('custom quorums that a minority cannot meet, after a switch to AP', () 
   const settings = ['read', 'write'].map((level) => ({ path: `services.main.${level}`, value: 3 }));
   const after = (mode: Mode) => simulated({ ...runWith(mode, acts), settings }, ms(7000));
 
-  test('no longer apply if they were set for tunable mode, so the minority is available', () => {
+  test('are dropped if the run began in tunable mode, so the minority is available', () => {
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
     const [south] = groupsIn(simulation, ISLAND);
     expect(south).toMatchObject({ name: 'south', statement: 'answers-alone' });
   });
 
-  test('still apply if they were set under CP, since they are not specific to one mode', () => {
+  test('still apply if the run began in CP mode, so the minority is unavailable', () => {
     const simulation = after('cp');
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
     const [south] = groupsIn(simulation, ISLAND);
@@ -304,10 +304,7 @@ describe('a mode switch at an arbitrary time', () => {
     });
   });
 
-  /**
-   * Runs to 9 s and returns the counts of acknowledged and pending payments, and the distinct amounts debited on
-   * the replicas.
-   */
+  /** Runs to 9 s. Returns counts of paid and pending payments, and the replicas' distinct debited totals. */
   function paidOff(
     run: Run,
     parts: FullEngineParts,
@@ -356,8 +353,8 @@ describe('a mode switch at an arbitrary time', () => {
   });
 
   /**
-   * Crashes the leader right after it acknowledges a payment, switches to AP, and returns the other replicas'
-   * balances. Returns null unless Asha's replica is the leader.
+   * The other replicas' balances after the leader acknowledges a payment and crashes, and the mode switches to AP. Null
+   * unless the client's replica was the leader.
    */
   function balancesWithoutLeader(
     seed: number,

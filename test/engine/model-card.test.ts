@@ -96,7 +96,7 @@ test.each<[LatencySpec, number, number | null]>([
   ).toEqual(most === null ? null : expect.any(Number));
 });
 
-test('the fast startup path that skips schema validation accepts only plain Raft runs without membership changes', () => {
+test('the startup path that skips schema validation accepts only plain Raft runs without membership changes', () => {
   const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };
   const cut: Intervention = { kind: 'cut', at: 5, fibres: ['harbour'] };
   expect(plainRaft(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(

@@ -33,7 +33,7 @@ describe('reads-from inference', () => {
     expect([late.linearizable, late.of('sequential')]).toEqual(['violated', 'ok']);
   });
 
-  test('a read with two possible later writers leaves the weaker models unknown', () => {
+  test('a read whose value two later writes both wrote leaves sequential and causal consistency undecided', () => {
     const rows = [...did(1, 'read', 7), ...did(1, 'write', 7), ...did(0, 'write', 7)];
     const { linearizable, of } = judged(0, rows);
     expect([linearizable, of('sequential'), of('causal')]).toEqual([
@@ -103,7 +103,7 @@ test('session guarantees are checked for all clients, even beyond the 40th', () 
   });
 });
 
-test('if the linearizability search is inconclusive, a violated weaker model still decides the verdict', () => {
+test('a violated weaker model proves non-linearizability even if the linearizability search is inconclusive', () => {
   const history = drawn('cas-strict', 0)`
     [x     cas [7, 8]
       []   cas [0, 1]
@@ -127,7 +127,7 @@ test('reading a session’s first blind write after its second violates monotoni
 describe('agreement of final reads', () => {
   const agreement = (lines: string) => convergenceOfReads(imported(litmus(lines))!.records);
 
-  test('is checked only after all writes complete, and needs at least two reads', () => {
+  test('is checked only if at least two reads follow the last write', () => {
     const one = agreement('A r x 0\nA w x 1\nB r x 1');
     expect(one).toEqual({ verdict: 'unknown', checked: 0, operations: [] });
     expect(agreement('A w x 1\nA r x 1\nB r x 1')).toMatchObject({ verdict: 'ok', checked: 2 });
@@ -135,7 +135,7 @@ describe('agreement of final reads', () => {
     expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
   });
 
-  test('a declined update counts as complete, but one of unknown outcome does not', () => {
+  test('can be checked after a declined update, but not after one of unknown outcome', () => {
     const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
       convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;
@@ -156,12 +156,11 @@ test('a staleness proof names the oldest write that the read missed', () => {
   expect(proofOfLag(refused, 4)).toMatchObject({ operations: [3, 4], support: [] });
 });
 
-test('bounded staleness accepts a read exactly at the k and t bounds, and rejects one beyond', () => {
+test('bounded staleness accepts a read exactly at its version (k) and time (t) bounds, and rejects one beyond', () => {
   const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
   const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;
-  // The read misses two writes, the older acknowledged three events earlier. So it passes at k = 2, t = 3, and fails if
-  // either is lower.
+  // The read misses 2 writes (k), the older by 3 events (t), so it fails if either bound is lower.
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });
 

@@ -1,7 +1,4 @@
-/**
- * Checks that quorum reads with blocking read repair are monotonic, even when messages are lost and repairs time
- * out. There is one writer, so version ids follow write order.
- */
+/** Checks that blocking read repair keeps quorum reads monotonic, even under message loss. */
 import { expect, test } from 'vitest';
 import { hashIntegers } from '../../src/engine/causality/hash.ts';
 import type {
@@ -45,10 +42,7 @@ const scenarioWith = (
     timeline,
   });
 
-/**
- * Counts the successful reads that returned an older version than an earlier completed read, and all successful
- * reads.
- */
+/** Counts successful reads (`all`) and those that returned an older version than an earlier read (`back`). */
 function backwards(scenario: Scenario, seed: number): { back: number; all: number } {
   const simulation = simulated({ scenario, seed });
   const reads = simulation.history.filter(({ op, outcome }) => op.f === 'read' && outcome === 'ok');
@@ -109,8 +103,7 @@ test.each([
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // With async read repair, the previous read returns at 2142 ms and its repair lands 20 ms later. This read
-        // starts in between.
+        // This read starts after the previous one returns (2142 ms) but before its async repair lands (20 ms later).
         check(ms(2142 + wait), 'uma'),
       ];
       expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);

@@ -1,7 +1,4 @@
-/**
- * Checks that a coordinator asks the nearest replicas by measured round trip. Each level's latency is compared
- * with a reference model: sort the round trips and take the k-th.
- */
+/** Checks that a coordinator asks its nearest replicas, so that waiting for k takes the k-th round trip. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
@@ -233,8 +230,7 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
       simulation.runUntil(at);
       for (const { state } of simulation.replicas) orders.add((state as DynamoState).nearness);
     }
-    // Each of the four coordinators ranks the replicas by distance once; jitter may cause at most four re-rankings in
-    // total.
+    // Four coordinators give four initial replica orders; allow four more due to jitter.
     expect(orders.size).toBeLessThanOrEqual(4 + 4);
   }
 });

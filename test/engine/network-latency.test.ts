@@ -86,7 +86,7 @@ test('remoteExtra is added to every message between regions', () => {
   expect(between(seen, 'ac')).toEqual([115_000]);
 });
 
-test('invalid paths and Raft start states are rejected with the offending field', () => {
+test('invalid site-pair latencies and Raft start states are rejected, naming the field', () => {
   const problem = (parts: Partial<Scenario>): string[] => {
     const parsed = parseScenario(row(parts));
     return parsed.ok ? [] : [parsed.problem.kind, parsed.problem.path];
@@ -134,7 +134,7 @@ test('a link’s bandwidth adds a delay proportional to message size', () => {
     timeline: [{ kind: 'storm', at: 1_000_000, fibres: ['left'], duration: 1_000_000 }],
   });
   scenario.fibres[0]!.capacity = capacity;
-  // Use datagrams, so that no message waits for the retransmission of one dropped by the injected packet loss.
+  // Use datagrams, so that retransmissions after the injected packet loss add no delay.
   scenario.transport = 'datagram';
   const flights = delivered(scenario).filter(({ from, to }) => from + to === 1);
   const [calm, stormy] = [

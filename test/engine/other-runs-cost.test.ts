@@ -1,4 +1,3 @@
-/** Tests that metrics measured under the same alternative mode or strategy share one simulation. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { evaluate, valuesOf } from '../../src/engine/reading/evaluate.ts';
 import type { Readings } from '../../src/engine/reading/types.ts';

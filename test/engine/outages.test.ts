@@ -1,10 +1,10 @@
-/** The recovery time, on planted histories. */
+/** Tests the recovery time (longest outage) on hand-written histories. */
 import { expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { longestOutageOf } from '../../src/engine/measure/outages.ts';
 
 const MS = 1000;
-/** By mark: the outcome, and the milliseconds until it. */
+/** Maps each history character to a request's outcome and duration in ms. */
 const MARKS = {
   '.': ['ok', 10],
   s: ['ok', 900],
@@ -14,7 +14,7 @@ const MARKS = {
   o: [null, 0],
 } as const;
 
-/** One request for each mark, every 100 ms. A blank is a pause. */
+/** Builds a history with one request per character of `marks`, 100 ms apart. A space means no request. */
 const planted = (marks: string, more: object = {}) =>
   marks.split('').flatMap((mark, at) => {
     if (mark === ' ') return [];
@@ -48,7 +48,7 @@ test.each([
   ['at another site', { place: 1 }],
   ['from another replica', { replica: 1 }],
   ['to reads', { op: { f: 'read' } }],
-])('answers %s do not hide an outage', (_, other) => {
+])('successful replies %s do not hide an outage', (_, other) => {
   expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
 });
 

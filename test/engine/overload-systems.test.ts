@@ -1,4 +1,4 @@
-/** Extra checks of the overload case studies `irctc` and `big-billion-days`, beyond their declared claims. */
+/** Extra checks of the overload case studies `irctc` and `big-billion-days`. */
 import { describe, expect, test } from 'vitest';
 import { simulationFor, valuesOf } from '../../src/engine/reading/evaluate.ts';
 import type { Intervention, Setting } from '../../src/engine/scenario/types.ts';
@@ -63,7 +63,7 @@ describe('irctc', () => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
         expect(values['sold-twice']).toBe(0);
-        // Negative if a confirmed booking is missing from the ledger.
+        // This metric would be negative if a confirmed booking were missing from the ledger.
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
@@ -77,8 +77,7 @@ describe('irctc', () => {
 });
 
 describe('big-billion-days', () => {
-  // Each row: an operator decision's id, the minute to which it is postponed, the minute to measure at, and a metric
-  // that the decision raises.
+  // Rows: an operator decision's id, the minute it is postponed to, the minute to measure, a metric it raises.
   const DECISIONS = [
     ['stock-to-ap', 25, 50, 'promised'],
     ['pay-to-ap', 70, 80, 'paid'],

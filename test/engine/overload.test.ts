@@ -1,7 +1,4 @@
-/**
- * Tests overload with service times and bounded queues. Ten steady clients are joined by 190 from 10 s to 20 s,
- * which offers the busiest host twice its capacity.
- */
+/** Tests overload: a surge from 10 to 200 clients offers the busiest host twice its capacity for 10 s. */
 import { describe, expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';

@@ -16,7 +16,7 @@ test.each([
   ['on the same side of a cut', [CUT, SOUTH, announces(12, 'meera', 6), heal(20)], []],
   ['across a cut', [CUT, NORTH, announces(12, 'announcer', 6), heal(20)], [5]],
 ])(
-  'counts a lost write only across a partition: a write overwritten nine seconds later %s',
+  'an overwritten write counts as lost only across a partition; case: overwritten %s',
   (_, interventions, lost) => {
     const simulation = simulationOf({ scenario: 'trains', mode: 'ap', seed: 1, interventions });
     simulation.runUntil(25 * SECOND);

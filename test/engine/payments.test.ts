@@ -54,7 +54,7 @@ test('idle clients do not change a payment’s timing', () => {
   expect(among.history[0]!.finishedAt).toBe(alone.finishedAt);
 });
 
-test('a payment stays atomic when any replica of the payment switch crashes during it', () => {
+test('a payment stays atomic if any replica of its coordinator crashes partway through', () => {
   for (const after of [60_000, 90_000, 120_000, 150_000]) {
     for (const host of ['switch-mumbai', 'switch-hyderabad', 'switch-chennai']) {
       const crash: Intervention = { kind: 'crash', at: PAID_AT + after, host };
@@ -97,7 +97,7 @@ test('the id of a call to a bank maps back to its parent operation', () => {
   );
 });
 
-test('validation rejects an AP payment switch, an unknown bank and an unknown payee', () => {
+test('validation rejects a payment coordinator in AP mode, an unknown bank and an unknown payee', () => {
   const refused = (change: (scenario: Scenario) => void): string => {
     const scenario = structuredClone(upi);
     change(scenario);
@@ -118,7 +118,7 @@ test('validation rejects an AP payment switch, an unknown bank and an unknown pa
   );
 });
 
-test('invalid interventions on the payment switch are rejected', () => {
+test('invalid interventions on the payment coordinator are rejected', () => {
   const simulation = played(SECOND);
   const at = 2 * SECOND;
   expect(

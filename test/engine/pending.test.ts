@@ -58,7 +58,7 @@ const { checks: _, ...unasked } = upi.services['switch']!;
 const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: unasked } };
 
 describe('a client with a pending payment', () => {
-  test('learns the outcome only after the payment switch knows it', () => {
+  test('learns the outcome only after the payment coordinator knows it', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     expect(at(run, 18.5).phones['meera']).toMatchObject({
       outcome: 'unknown',
@@ -68,8 +68,7 @@ describe('a client with a pending payment', () => {
       learned: { checks: 1, last: { stage: 'deemed' }, told: null, nextAt: s(21) },
       posted: { taken: true, given: false },
     });
-    // The coordinator learns the outcome from a retry at 44 s. At 46 s the client is only just polling, so it does not
-    // know yet.
+    // The coordinator learns the outcome at 44 s; at 46 s the client's status poll has not told it yet.
     const known = at(run, 46).phones['meera']!;
     expect(known).toMatchObject({ stage: 'paid', learned: { told: null, nextAt: s(49) } });
     expect(Math.floor(known.knownAt! / SECOND)).toBe(44);
@@ -89,7 +88,7 @@ describe('a client with a pending payment', () => {
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
 
-  test('cancels a request that never reached the payment switch, so that it is not paid if it arrives late', () => {
+  test('cancels a request that never reached the coordinator, so that a late arrival is not paid', () => {
     const [hold, release] = [
       { kind: 'message', at: s(3.0005), deed: 'hold' },
       { kind: 'message', at: s(30), deed: 'release' },
@@ -173,7 +172,7 @@ describe('a bank that can process one debit or credit per second', () => {
     expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
-  test('never receives the second credit if the payment switch has a rate limit', () => {
+  test('never receives the second credit if the payment coordinator has a rate limit', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });

@@ -12,7 +12,7 @@ const SILENT: PolicyRule = { id: 'silent', when: { silent: 1 }, ...ONE };
 const LATE: PolicyRule = { id: 'late', when: { late: 0.1 }, ...ONE };
 const ALONE: PolicyRule = { id: 'alone', when: { silent: 2 }, refuse: true };
 
-/** Three replicas. Each has a client that reads or overwrites one key, 20 times a second at `a` and 10 elsewhere. */
+/** Three replicas, each with a client that reads or overwrites one key: 20 times a second at `a`, else 10. */
 const scenarioWith = (policy: PolicySettings, mode: 'cp' | 'tunable'): Scenario => ({
   version: 1,
   name: 'three',
@@ -138,7 +138,7 @@ describe('rules', () => {
     expect(outcomesAt(run, 0, 4000)).toEqual(new Set(['ok']));
   });
 
-  test('a policy rule with `members` removes a voter that has been silent for `silentAfter`', () => {
+  test('a policy rule with `members` removes a voter that has been unresponsive for `silentAfter`', () => {
     const when = { silent: ['c'], silentAfter: ms(2000) };
     const rules = [{ id: 'shrink', when, members: ['a', 'b'] }];
     const run = until(3.9, runWith({ rules }, [isolateC(1500)], 'cp'));
@@ -196,7 +196,7 @@ describe('takeover', () => {
   const leaders = (run: Simulation) =>
     HOSTS.filter((_, slot) => run.facts(slot)?.role === 'leader');
 
-  test('a standby takes over from a primary that has crashed, and serves after the delay', () => {
+  test('a standby takes over from a crashed primary, and serves requests after the takeover delay', () => {
     const run = until(
       3.9,
       withVoters(['a'], [failover], [{ kind: 'crash', at: ms(2000), host: 'a' }]),
@@ -223,7 +223,7 @@ describe('takeover', () => {
     );
   });
 
-  test('a primary continues alone while its synchronous standby is silent, and waits for it again once it returns', () => {
+  test('a primary continues alone while its synchronous standby is unreachable, and resumes waiting once it is back', () => {
     const rules: PolicyRule[] = [
       { id: 'alone', hosts: ['a'], when: { silent: ['c'] }, takeover: true },
       { id: 'together', hosts: ['a'], members: ['a', 'c'] },
@@ -335,7 +335,7 @@ describe('verdicts from the run without the policy', () => {
     return { a: at('a'), c: at('c') };
   };
 
-  test('a rule is rated `needless` where QUORUM would have succeeded, and `blind` where it was needed but never triggered', () => {
+  test('a rule is rated `needless` if it fired though QUORUM would have succeeded, and `blind` if it failed to fire', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 

@@ -9,7 +9,7 @@ import { check, pay, simulated } from './runs.ts';
 import { clientAt } from './scenarios.ts';
 
 const MS = 1000;
-/** By this time every replica has missed enough heartbeats to suspect the other side. */
+/** By this time, missed heartbeats have made every replica suspect those across the partition. */
 const NOTICED = 500 * MS;
 const PAYING = 600 * MS;
 const END = 900 * MS;
@@ -76,7 +76,7 @@ const THREE_PLACES = mumbai.sites.filter(({ id }) =>
   ['nariman-point', 'bkc', 'vashi'].includes(id),
 );
 
-/** Topologies: N = 1 to 5 on five sites (spare hosts serve as sloppy fallbacks), three sites, and two regions. */
+/** Test topologies, each with its replica count N. Hosts beyond N serve as sloppy-quorum fallbacks. */
 export const QUORUM_TOPOLOGIES: readonly (readonly [name: string, stage: Scenario, n: number])[] = [
   ['a copy at each of five places', topologyOf('five', mumbai.sites, 5), 5],
   ['three copies on five places', topologyOf('three-of-five', mumbai.sites, 3), 3],

@@ -1,7 +1,4 @@
-/**
- * Checks the quorum panel's predictions of who can read and write against simulated runs: for 1 to 5 replicas,
- * every R, W and level, strict and sloppy, under every named cut.
- */
+/** Checks the quorum panel's availability predictions against simulated runs, for every setting and partition. */
 import { describe, expect, test } from 'vitest';
 import { quorumAnalysisOf } from '../../src/engine/scenario/quorum-analysis.ts';
 import type { Scenario } from '../../src/engine/scenario/types.ts';

@@ -73,15 +73,18 @@ describe('metrics computed from the history', () => {
     expect(value({ measure: 'amount', outcome: 'ok' })).toBe(total(closed.filter(isOk)));
   });
 
-  test.each([1, 50, 99, 100])('latency at percentile %i is the nearest rank', (percentile) => {
-    const times = closed.filter(isOk).map(took);
-    const covers = (time: number) =>
-      times.filter((other) => other <= time).length * 100 >= percentile * times.length;
-    const wanted = Math.min(...times.filter(covers));
-    const result = evaluate({ measure: 'latency', percentile }, run);
-    expect(result.value).toBe(wanted / 1000);
-    expect(result.operations.map((id) => took(run.operation(id)!))).toEqual([wanted]);
-  });
+  test.each([1, 50, 99, 100])(
+    'latency at percentile %i uses the nearest-rank method',
+    (percentile) => {
+      const times = closed.filter(isOk).map(took);
+      const covers = (time: number) =>
+        times.filter((other) => other <= time).length * 100 >= percentile * times.length;
+      const wanted = Math.min(...times.filter(covers));
+      const result = evaluate({ measure: 'latency', percentile }, run);
+      expect(result.value).toBe(wanted / 1000);
+      expect(result.operations.map((id) => took(run.operation(id)!))).toEqual([wanted]);
+    },
+  );
 
   test('distinct keys and sites, the last read and the last latency match a recount', () => {
     const own = closed.filter((one) => one.client === some.client && one.id <= some.id);
@@ -96,7 +99,7 @@ describe('metrics computed from the history', () => {
     expect(value({ measure: 'lastRead', client, to: read.invokedAt + 1 })).toBe(read.seen!.data);
   });
 
-  test('partition metrics give its duration and largest side, and under CP only that side can serve reads', () => {
+  test('partition metrics report the partition’s duration and its largest side, which alone serves reads under CP', () => {
     const during = valueIn(at(20, island));
     const readings: Reading[] = [
       { measure: 'partitionTime' },
@@ -116,7 +119,7 @@ describe('metrics computed from the history', () => {
     expectCount(early, { measure: 'open' }, open);
   });
 
-  test('operators combine both the values and the operation lists of their operands', () => {
+  test('arithmetic on metrics combines both their values and the operations they count', () => {
     const [all, ok] = [{ measure: 'requests' }, { measure: 'ok' }] as const;
     const others = closed.filter((one) => !isOk(one));
     expectCount(run, { op: 'minus', of: [all, ok] }, others);
@@ -127,7 +130,7 @@ describe('metrics computed from the history', () => {
     expect(value({ op: 'ratio', of: [ok, all] })).toBeCloseTo(1 - others.length / closed.length);
   });
 
-  test('a metric without data is null, and so is an operator applied to it', () => {
+  test('a metric without data is null, and so is any arithmetic on it', () => {
     const none = { measure: 'availability', client: 'nobody' } as const;
     const readings: Reading[] = [
       none,
@@ -221,7 +224,7 @@ describe('metrics computed by the checkers', () => {
     expect(valueIn(cp)({ measure: 'violations' })).toBe(0);
   });
 
-  test('a regression is a read lower than the same client’s earlier read of that key', () => {
+  test('the regression metric counts reads lower than the same client’s earlier read of that key', () => {
     const reads = ap.history.filter((one) => isOk(one) && one.op.f === 'read');
     const isLower: Test = (read) =>
       reads.some(
@@ -260,7 +263,7 @@ describe('measures of two payments from one balance of 600, on the two sides of 
   const wallet = { service: 'main', key: 'wallet' };
   const hosts = during.scenario.clients.slice(0, 2).map(({ host }) => host);
 
-  test('each side shows the balance after its own payment, and the side that paid first has missed one write', () => {
+  test('each side shows only its own payment, and the side that paid first has missed one write', () => {
     const of = (measure: 'displayed' | 'missedWrites') =>
       hosts.map((host) => valueIn(during)({ measure, ...wallet, host }));
     expect(of('displayed')).toEqual([200, 300]);
@@ -301,7 +304,7 @@ describe('metrics of replica state', () => {
     expect(valueIn(run)({ measure: 'stored', host: 'delhi-1' })).toBe(90 - taken(inDelhi));
   });
 
-  test('three cities that change a list in a partition leave three siblings', () => {
+  test('concurrent list edits in three partitioned cities leave three sibling versions', () => {
     const run = runOf(MERGING, { variant: 'list', strategy: 'decided-by-hand' }, 1);
     const siblings = (time: number) => valueIn(at(time, run))({ measure: 'siblings', key: 'list' });
     expect([siblings(30), siblings(44)]).toEqual([1, 3]);
@@ -315,7 +318,7 @@ describe('metrics of replica state', () => {
 });
 
 describe('metrics of multi-step payments', () => {
-  /** Builds a run in which client Meera pays client Divya ₹300 at 3 s; Divya's bank is unreachable until 25 s. */
+  /** A run with a ₹300 payment at 3 s, whose payee's bank is unreachable until 25 s. */
   function payment(strategy?: string): Run {
     const run = runOf(UPI, { variant: 'cut', ...(strategy && { strategy }) }, 1);
     const heal = { kind: 'heal' as const, at: 25 * SECOND, fibres: ['bank-bengaluru-line'] };
@@ -358,7 +361,7 @@ describe('metrics of multi-step payments', () => {
     expect(['bank-mumbai', 'bank-bengaluru'].map(prepared)).toEqual([1, 0]);
   });
 
-  test('moneyCreated equals the growth in balances caused by a refund on timeout', () => {
+  test('moneyCreated equals the rise in total balances when a timed-out payment is wrongly refunded', () => {
     const [block] = UPI_EVENING.variants['answers-lost']!.timeline!;
     const [paying] = UPI.variants['failover']!.timeline!;
     const run = runOf(UPI, { strategy: 'hasty' }, 1);

@@ -1,7 +1,4 @@
-/**
- * Checks every consistency level against a reference model, for 1 to 3 datacentres with 1 to 3 replicas each, with
- * and without a spare host, while one datacentre is partitioned.
- */
+/** Checks each consistency level's availability against a reference model, with one datacentre partitioned. */
 import { expect, test } from 'vitest';
 import { SECOND, simulationOf } from './runs.ts';
 import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';

@@ -5,10 +5,7 @@ import { clientAt, scenarioFrom } from './scenarios.ts';
 
 const phone = (id: string, site: string) => clientAt(site, { id, deadline: ms(900) });
 
-/**
- * Host a applies all requests and rejects them while busy. A local client keeps it busy just when a request forwarded
- * by host c, or its duplicate, arrives.
- */
+/** Host a rejects requests while busy, and a local client keeps it busy as c's forwarded request arrives. */
 const SCENARIO = scenarioFrom({
   name: 'relays',
   duration: ms(2000),

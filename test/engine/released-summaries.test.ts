@@ -1,7 +1,4 @@
-/**
- * Checks that the exported case studies (`SYSTEMS`) still report the same summary numbers (`told`) as in an earlier
- * release.
- */
+/** Checks that the exported case studies report the same summary numbers as in an earlier release. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 

@@ -56,7 +56,6 @@ export const blockage = (pairs: [string, string][], from: number, to: number): I
   { kind: 'unblock', at: to, pairs },
 ];
 
-/** Returns the value of a result, or throws its problem. */
 export function valueOf<T>(result: { ok: true; value: T } | { ok: false; problem: unknown }): T {
   if (!result.ok) throw new Error(JSON.stringify(result.problem));
   return result.value;

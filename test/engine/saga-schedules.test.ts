@@ -1,7 +1,4 @@
-/**
- * Runs the sagas of `flipkart` and `microservices`, with a few customers, under random crashes and partitions. The
- * checks use only stored values and client replies, independently of the engine's metrics.
- */
+/** Runs two case studies' sagas under random faults, checking only stored values and client replies. */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
 import { parentOperation } from '../../src/engine/model.ts';
@@ -37,7 +34,7 @@ function faultsOf({ hosts, fibres }: Scenario, seed: number): Intervention[] {
   });
 }
 
-/** Trims a scenario to the matching `customers`, who order every 1 to 2 s from 1 s to 6 s, and the services they need. */
+/** Trims a scenario to the matching `customers`, with a short workload, and drops the services in `without`. */
 function shortened(scenario: Scenario, customers: RegExp, without: string[] = []): Scenario {
   const times = { start: SECOND, end: 6 * SECOND, gapMin: SECOND, gapMax: 2 * SECOND };
   const clients = scenario.clients
@@ -54,7 +51,6 @@ function shortened(scenario: Scenario, customers: RegExp, without: string[] = []
   return { ...scenario, clients, services: Object.fromEntries(kept), timeline: [] };
 }
 
-/** Returns the key's value at each replica of the service. */
 function heldIn(run: Simulation, service: string, key: string) {
   const index = Object.keys(run.scenario.services).indexOf(service);
   return run.replicas
@@ -111,7 +107,7 @@ function lunchDisagreements(run: Simulation): string[] {
 describe.each([
   {
     name: 'flipkart',
-    // Buyers 145 and 147 are included because they have no money.
+    // Buyers 145 and 147 have no money, so they exercise declined payments.
     scenario: shortened(flipkart, /^buyer-([1-6]|145|147)$/, ['catalogue', 'cart']),
     settings: [{ path: 'services.stock.initial.stock:phones', value: 10 }],
     disagreements: shopDisagreements,

@@ -210,7 +210,7 @@ describe('times with a unit', () => {
     ['15', 'wrong-type'],
     ['ms', 'wrong-type'],
     ['15 Ms', 'wrong-type'],
-    // Ambiguous: 1.5 or 1500 seconds.
+    // Rejected as ambiguous: it could mean 1.5 or 1500 seconds.
     ['1,500 s', 'wrong-type'],
     ['0.5 us', 'out-of-range'],
     ['0.0001 ms', 'out-of-range'],
@@ -230,7 +230,7 @@ describe('times with a unit', () => {
           for (const [name, part] of Object.entries(value)) again(part, [...path, name]);
           return;
         }
-        // Strategy values are parsed only when the strategy is chosen, as for `--set`.
+        // Skip strategy values: they are parsed only when their strategy is chosen.
         if (typeof value !== 'number' || path[0] === 'strategies') return;
         const draft = structuredClone(scenario) as unknown;
         const parent = path

@@ -20,7 +20,7 @@ function refusal(data: unknown): Problem {
 
 type Retype = (value: unknown, field: string) => unknown;
 
-/** Maps every scalar in `data`. `field` is the key of the scalar or of its enclosing list. */
+/** Maps every scalar in `data` through `retype`. `field` is the key of the scalar or of its enclosing list. */
 function retyped(data: unknown, retype: Retype, field = ''): unknown {
   if (Array.isArray(data)) return data.map((item) => retyped(item, retype, field));
   if (typeof data !== 'object' || data === null) return retype(data, field);

@@ -145,7 +145,7 @@ describe('scenario validation reports the kind and field of', () => {
     expect(loadScenario('{"name":')).toMatchObject({ problem: { kind: 'not-json' } });
     const busy = { ...crowd, duration: LIMITS.duration };
     expect(problemOf(busy)).toEqual(['too-large', 'clients.3.workload']);
-    // The limit applies even with a short `duration`, because clients keep running if the user plays past it.
+    // The request rate limit ignores a short `duration`, because the user can keep playing past it.
     const eager = (gapMin: number) =>
       crowd.clients.map((client) => ({
         ...client,
@@ -238,7 +238,7 @@ describe('scenario validation reports the kind and field of', () => {
       ['services.main.read', 6, 'too-many-copies'],
       ['services.main.dynamo', { n: 6 }, 'too-many-copies'],
       ['fibres.0.latency.min', 19_000, 'contradicts'],
-      // The maximum is also checked against the default minimum.
+      // A maximum below the default `electionTimeoutMin` is rejected too.
       ['services.main.raft', { electionTimeoutMax: 100_000 }, 'contradicts'],
     ];
     for (const [path, value, kind] of cases) {

@@ -1,4 +1,4 @@
-/** Builders for the parts of a scenario, with defaults for what most tests do not care about. */
+/** Builders for scenario parts, with defaults for tests. */
 import type { ClientSettings, Scenario, Workload } from '../../src/engine/scenario/types.ts';
 import { ms, SECOND } from './runs.ts';
 

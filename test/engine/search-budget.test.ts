@@ -11,10 +11,7 @@ function whole(process: number, f: string, asked: unknown, answered: unknown, ke
   ] satisfies RecordedEvent[];
 }
 
-/**
- * A queue history that is expensive to search: twelve concurrent enqueues, two of the same value, and then a different
- * value dequeued twice.
- */
+/** A queue history that is slow to check: 12 concurrent enqueues, then a once-enqueued value dequeued twice. */
 function hopeless(key: string): RecordedEvent[] {
   const put = Array.from({ length: 12 }, (_, at) =>
     whole(100 + at, 'enqueue', at % 11, at % 11, key),
@@ -31,13 +28,13 @@ const queues = (events: readonly RecordedEvent[]): RecordedHistory => {
   return { id: 'queues', model: 'queue', init: [], events };
 };
 
-test('an exhausted step budget gives the verdict unknown', () => {
+test('the linearizability search gives the verdict unknown when it runs out of search steps', () => {
   const judged = judgeLinearizable(queues(hopeless('a')), { maxSteps: 1000 });
   expect(judged).toMatchObject({ verdict: 'unknown', firstBad: null, witness: null });
   expect(judged.steps).toBeLessThanOrEqual(1100);
 });
 
-test('the step budget also stops a search that mostly revisits known configurations', () => {
+test('the search step limit also stops a linearizability search that mostly revisits cached states', () => {
   const add = (process: number): RecordedEvent => {
     return { process, type: 'invoke', f: 'add', value: process, key: null };
   };
@@ -55,17 +52,16 @@ test('a key whose history is too hard to search does not hide a violation on ano
   const wrong = whole(1, 'dequeue', null, 7, 'b');
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...wrong, ...hopeless('a')];
   const judged = judgeLinearizable(queues(events), { maxSteps: 10_000 });
-  // The hard part of key 'a' comes after the violation on key 'b', so the checker still identifies the first violating
-  // event.
+  // Key 'b' is violated before the hard part of key 'a' begins, so the first violating event is still found.
   expect(judged).toMatchObject({ verdict: 'violated', firstBad: 3 });
   expect(judged.witness!.operations).toEqual([1]);
 });
 
-test('with two violating objects, the earlier violation is reported', () => {
+test('if two keys have violations, the earlier violation is reported', () => {
   const [early, late] = [whole(1, 'dequeue', null, 7, 'b'), whole(1, 'dequeue', null, 7, 'a')];
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...early, ...late];
   expect(judgeLinearizable(queues(events))).toMatchObject({ verdict: 'violated', firstBad: 3 });
-  // The earlier violation is also reported if the two are one event apart, whichever object is searched first.
+  // The earlier violation wins even if the two are one event apart, whichever key is searched first.
   const [call, end] = late;
   const [earlyCall, earlyEnd] = whole(3, 'dequeue', null, 7, 'b');
   for (const calls of [
@@ -81,13 +77,13 @@ test('with two violating objects, the earlier violation is reported', () => {
   }
 });
 
-test('no witness is computed for thousands of interdependent operations', () => {
+test('no proof of a violation is computed if it would involve thousands of interdependent operations', () => {
   const put = Array.from({ length: 3000 }, (_, at) => whole(1, 'enqueue', at, at, 'a'));
   const judged = judgeLinearizable(queues([...put.flat(), ...whole(1, 'dequeue', null, -1, 'a')]));
   expect(judged).toMatchObject({ verdict: 'violated', firstBad: 6001, witness: null });
 });
 
-test('a witness includes the operations whose values were read', () => {
+test('a violation’s proof includes the writes whose values were read', () => {
   const proofOf = (history: RecordedHistory) => judgeLinearizable(history).witness?.operations;
   expect(proofOf(litmus('A w x 1\nB w x 2\nC r x 1'))).toEqual([0, 1, 2]);
   const [put, append] = ['enqueue', 'append'].map((f) =>
@@ -98,14 +94,14 @@ test('a witness includes the operations whose values were read', () => {
   expect(proofOf({ id: 'texts', model: 'kv-append', init: '', events })).toEqual([0, 1, 2]);
 });
 
-test('the witness of a stale get suggests the value with the missing append', () => {
+test('the proof of a stale get suggests the correct value, including the missed append', () => {
   const asked = [...whole(1, 'append', 'a', 'a', 'k'), ...whole(1, 'append', 'b', 'b', 'k')];
   const events = [...asked, ...whole(2, 'get', null, 'a', 'k')];
   const judged = judgeLinearizable({ id: 'texts', model: 'kv-append', init: '', events });
   expect(judged.witness).toMatchObject({ blame: 2, fine: ['ab'] });
 });
 
-test('each run() call stays close to its step limit', () => {
+test('each run() call of the incremental linearizability search stays close to its step limit', () => {
   const judge = new LinearizabilityJudge(queues(hopeless('a')));
   for (let slices = 1; slices <= 40; slices++) {
     expect(judge.run(100)).toBe(false);
@@ -118,7 +114,7 @@ test('an empty history is linearizable', () => {
   expect([judge.run(1), judge.judgement.verdict, judge.share]).toEqual([true, 'ok', 1]);
 });
 
-test('an incremental search gives the same result, with monotonic progress', () => {
+test('an incremental linearizability search matches a one-shot search, and its progress never decreases', () => {
   let sliced = 0;
   const shares = new Set<number>();
   for (let seed = 1; seed <= 60; seed++) {

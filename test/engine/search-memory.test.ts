@@ -10,7 +10,7 @@ test('the linearizability search’s cache retains every configuration and count
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('a search configuration counts as new only if it used less of some resource than each cached one', () => {
+test('a search state is skipped if a cached equal state used no more of any resource', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

@@ -1,7 +1,4 @@
-/**
- * Faulty checkers, simulated by distorting the real checker's input. Each must give the wrong verdict on a pinned
- * history where the real checker gives the right one.
- */
+/** Faulty checkers, simulated by distorting the real checker's input. Each must misjudge a fixed history. */
 import { describe, expect, test } from 'vitest';
 import { judgeLinearizable, operationsOf } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';

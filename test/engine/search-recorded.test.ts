@@ -6,7 +6,7 @@ import type { Row } from '../property/history-rows.ts';
 
 const FOLDER = new URL('../../../shared/histories/', import.meta.url);
 const FILES = ['etcd-even', 'knossos-even', 'kv-c10', 'fuzz-cas', 'fuzz-unique-register'];
-/** Step limit for these histories, far below the checker's budget of four million. */
+/** Search step limit for these histories, far below the checker's default of four million. */
 const MOST_STEPS = 5000;
 
 interface Line extends Omit<RecordedHistory, 'events'> {

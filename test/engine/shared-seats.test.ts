@@ -147,7 +147,7 @@ test('under CP, the majority can sell all seats except a partitioned city’s sh
   go(8000, buy('imran', 61));
   go(9000, buy('imran', 60));
   go(10_000, { kind: 'switch', service: 'seats', mode: 'ap' });
-  // Back under AP and still partitioned, neither side knows how many seats are left, so both purchases fail.
+  // Both purchases fail: back under AP and still partitioned, neither side knows how many seats are left.
   go(12_000, buy('joseph', 1));
   go(13_000, buy('imran', 1));
   go(14_000, { kind: 'heal', fibres: around! });

@@ -1,7 +1,4 @@
-/**
- * Tests Raft log shipping on two or three sites: periodically updated learners, forced takeovers, leadership transfers
- * and local reads.
- */
+/** Tests Raft log shipping to learners, forced takeovers, leadership transfers and local reads. */
 import { describe, expect, test } from 'vitest';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import type { Operand } from '../../src/engine/reading/types.ts';
@@ -29,7 +26,7 @@ const transfer = (at: number, host: string, more = {}) => ({
 });
 const ASYNC = { members: ['a'], shipEvery: { a: S, b: S } };
 
-/** One client at `a` and one at `b`, named so, that ask only when the timeline says. */
+/** Two clients, named after their hosts `a` and `b`, that send only scripted requests. */
 const QUIET = {
   clients: sites({}, [])
     .clients.slice(0, 2)
@@ -97,7 +94,7 @@ describe('a takeover', () => {
   test('creates two primaries during a partition, and the old primary rolls back once it heals', () => {
     const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b'), heal(8 * S)], 7 * S);
     expect(leaders(simulation)).toEqual(['a', 'b']);
-    // There are two primaries now. The `stored` metric must read the new one, although the old one's log is longer.
+    // Of the two primaries, the `stored` metric must read the new one, although the old one's log is longer.
     expect(value(simulation, 'stored', { key: 'x' })).toBe(simulation.held(1, 'x')!.data);
     simulation.runUntil(12 * S);
     expect(leaders(simulation)).toEqual(['b']);
@@ -127,7 +124,7 @@ describe('a takeover', () => {
     expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
   });
 
-  test('by the leader drops a silent synchronous follower, and acknowledges the waiting writes', () => {
+  test('by the current leader drops an unreachable synchronous follower and acknowledges the waiting writes', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
@@ -135,15 +132,15 @@ describe('a takeover', () => {
     expect(simulation.measures().agree).toBe(true);
   });
 
-  test('by the leader answers the reads that waited for the follower', () => {
+  test('by the current leader completes the reads that were waiting for an unreachable follower', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const timeline = [cut(3 * S), asks(3010 * MS, 'a'), takeover(3040 * MS, 'a')];
     expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
   });
 
-  test('by the leader serves the requests that it held for a transfer', () => {
+  test('by the current leader serves the requests that were queued during a leadership transfer', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
-    // The target answers the leader's check at 3,028 ms, and is cut off before it has the payment.
+    // The transfer's target `b` replies to the leader at 3,028 ms, then is cut off before it gets the payment.
     const timeline = [
       transfer(3 * S, 'b'),
       asks(3025 * MS, 'a', 'pay'),
@@ -155,7 +152,7 @@ describe('a takeover', () => {
     expect(outcomes(played(raft, timeline, 4 * S, { clients }))).toEqual(['ok', 'ok']);
   });
 
-  test('still has its rolled-back writes reported as lost after a mode switch', () => {
+  test('causes rolled-back writes that are still reported as lost after a mode switch', () => {
     const toAp = { kind: 'switch', at: 9 * S, service: 'main', mode: 'ap' };
     const simulation = played(
       ASYNC,
@@ -207,8 +204,7 @@ describe('the measures of a failover', () => {
       takeover(5 * S, 'b', { delay: S }),
     ];
     const simulation = played(ASYNC, timeline);
-    // The log was last shipped at 3 s, the primary crashed at 3.5 s (0.5 s of data lost), and service resumed at 6 s (a
-    // 2.5 s outage).
+    // The log was last shipped at 3 s and the primary crashed at 3.5 s, so 0.5 s of data is lost.
     expect(value(simulation, 'recoveryPoint')! / 1000).toBeCloseTo(0.5, 0.7);
     const failed = simulation.history.filter(
       ({ replica, op, outcome }) => replica === 1 && op.f !== 'read' && outcome !== 'ok',
@@ -218,7 +214,7 @@ describe('the measures of a failover', () => {
     expect(value(simulation, 'longestOutage', { site: 'b', operation: 'write' })).toBe(
       (to - from) / MS,
     );
-    // The crashed site's own clients go unanswered until they stop asking at 11 s.
+    // Clients at the crashed site get no reply from 3.5 s until their workload ends at 11 s.
     expect(value(simulation, 'longestOutage')).toBeGreaterThan(7000);
     expect(value(simulation, 'splitBrainTime', { service: 'main' })).toBe(0);
     const calm = played(ASYNC, []);
@@ -330,7 +326,7 @@ describe('local reads at a learner that is cut off at 4 s', () => {
 describe('a session', () => {
   const raft = { ...ASYNC, reads: 'local', session: true };
 
-  test('is not answered by a primary that its client knows to be replaced', () => {
+  test('makes a read fail at an old primary once the client has written to the new one', () => {
     const timeline = [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -341,7 +337,7 @@ describe('a session', () => {
     expect(outcomes(played(raft, timeline, 8 * S, QUIET))).toEqual(['ok', 'too-old']);
   });
 
-  test('starts afresh with the new log after a switch of protocol', () => {
+  test('keeps serving reads after a switch to AP and back has replaced the Raft log', () => {
     const timeline = [
       takeover(2 * S, 'a'),
       asks(3 * S, 'a', 'pay'),
@@ -354,7 +350,7 @@ describe('a session', () => {
   });
 });
 
-test('a move lapses under a strategy that gives its client a service without that host', () => {
+test('a scripted client move is dropped if a strategy assigns the client to a service without the target host', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -371,7 +367,7 @@ test('a move lapses under a strategy that gives its client a service without tha
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('a client that reads another client’s writes at a learner gets stale reads only without a session', () => {
+test('at a learner, reads of another client’s writes are stale only without session guarantees', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],

@@ -27,7 +27,6 @@ export function triangle(
   });
 }
 
-/** Returns a request that changes `key`. `at` is in ms. */
 export const changes = (
   at: number,
   client: string,

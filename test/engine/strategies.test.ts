@@ -94,7 +94,7 @@ test('a strategy whose settings are valid only in combination is accepted', () =
   expect(parseScenario(scenario).ok).toBe(true);
 });
 
-test('an invariant’s promisedIn may name a strategy only if that strategy exists', () => {
+test('an invariant’s `promisedIn` list may name only strategies that exist', () => {
   const { strategies: _, ...without } = trains;
   expect(parseScenario(trains).ok).toBe(true);
   expect(parseScenario(without)).toMatchObject({

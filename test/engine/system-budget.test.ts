@@ -8,7 +8,7 @@ import { SetupResolver } from '../../src/engine/systems/setup-resolver.ts';
 beforeEach(() => void vi.spyOn(SetupResolver.prototype, 'resolve'));
 afterEach(() => vi.restoreAllMocks());
 
-/** Counts uncached scenario resolutions: each returns a new object, whereas a cache hit returns an earlier one. */
+/** Counts cache misses in scenario resolution, by the number of distinct objects returned. */
 function resolutions(): number {
   const { results } = vi.mocked(SetupResolver.prototype).resolve.mock;
   return new Set(results.filter(({ type }) => type === 'return').map(({ value }) => value)).size;
@@ -23,7 +23,7 @@ const triesOf = (action: (step: number) => object) =>
   }));
 const switching = triesOf((step) => ({ kind: 'mode', mode: step % 2 ? 'cp' : 'ap' }));
 
-test('validating 1,024 demo steps that alternate between two modes resolves each mode’s scenario once', () => {
+test('validating 1,024 demo steps that alternate between two modes resolves each distinct scenario only once', () => {
   expect(systemOf({ ...mumbai, system: { tries: switching } })?.record.tries).toHaveLength(16);
   expect(resolutions()).toBe(3);
 });

@@ -136,7 +136,7 @@ test('the reference check detects deliberately dangling references', async () =>
   ]);
 });
 
-// A new case study needs no entry here until it is released.
+// Append a new case study to this list only when it is released.
 test('the released scenarios keep the indices that shared links refer to', () => {
   expect(BUILT_IN.slice(0, 12).map(({ name }) => name)).toEqual([
     'mumbai',
@@ -172,9 +172,12 @@ describe('the closing text of a run', () => {
     [null, ['none']],
     [1, ['some']],
     [2, ['many', 'some']],
-  ])('is the first whose condition holds, plus later matches if it `continues`: %s', (n, keys) => {
-    expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
-  });
+  ])(
+    'is the first whose condition holds, plus later matches if it sets `continues`: %s',
+    (n, keys) => {
+      expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
+    },
+  );
 
   test('comes from the demo if one of its conditions holds, and otherwise from the case study', () => {
     expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);

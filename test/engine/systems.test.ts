@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
 
-test('a case study’s claim about a range tolerates three outliers in 100 runs, but a claim of an exact value none', () => {
+test('a case study’s expected range tolerates three outliers in 100 runs, but an exact expected value none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -14,7 +14,7 @@ test('a case study’s claim about a range tolerates three outliers in 100 runs,
   expect(borneOut({ range: [0, 4] }, [3, 3, 9]).holds).toBe(false);
 });
 
-test('a case study’s claim about a mean is enforced only over at least 100 runs', () => {
+test('a case study’s expected mean is enforced only over at least 100 runs', () => {
   const claim = { range: [0, 5], mean: [1, 2] } as const;
   expect(borneOut(claim, [0, 0]).holds).toBe(true);
   expect(borneOut(claim, Array<number>(100).fill(0)).holds).toBe(false);
@@ -60,7 +60,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
     .map((setup) => [runName(system, setup), setup] as const)
     .filter(([name]) => few?.includes(name) ?? true);
 
-  test.each(setups)('satisfies its claims in the run %s', (_, setup) => {
+  test.each(setups)('has its metrics within their expected ranges in the run %s', (_, setup) => {
     const values = measureClaims(system, setup, 7);
     expect(values.size).toBeGreaterThan(0);
     for (const [id, value] of values) {
@@ -71,8 +71,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
 });
 
 test('a case study’s claim fails if the state that should trigger its fault never occurs', () => {
-  // This claim injects its fault once a two-phase commit is prepared. Removing its strategy means that this never
-  // happens.
+  // The fault waits for a two-phase commit to be prepared, which never happens without the claim's strategy.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);

@@ -1,4 +1,4 @@
-/** Takeovers by a policy, and takeovers of a service that a flow calls. */
+/** Tests forced leader takeovers by a failover policy, and their effect on multi-step transactions. */
 import { describe, expect, test } from 'vitest';
 import { accountOf } from '../../src/engine/datatypes/account/record.ts';
 import { parentOperation } from '../../src/engine/model.ts';
@@ -50,25 +50,28 @@ describe.each([
   test.each([
     [S, 2 * S],
     [2 * S, S],
-  ])('of two policies that take over unaware of each other, the later host wins (%#)', (b, c) => {
-    expect(leaders(under([failover('b', b), failover('c', c)], apart))).toEqual(['c']);
-  });
+  ])(
+    'of two automatic takeovers made unaware of each other, the host listed later wins (%#)',
+    (b, c) => {
+      expect(leaders(under([failover('b', b), failover('c', c)], apart))).toEqual(['c']);
+    },
+  );
 
-  test('a policy’s takeover beats one that its replica has heard of', () => {
+  test('an automatic takeover overrides an earlier takeover that its replica knows of', () => {
     const crash = { kind: 'crash', at: 2 * S, host: 'a' };
     expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
   });
 
-  test('an operator’s takeover beats an earlier one by a policy', () => {
+  test('a manual takeover overrides an earlier automatic one', () => {
     expect(leaders(under([failover('c', S)], [...apart, takeover(4 * S, 'a')]))).toEqual(['a']);
   });
 
-  test('an operator’s transfer follows a policy’s takeover', () => {
+  test('a manual leadership transfer succeeds after an automatic takeover', () => {
     const transfer = { kind: 'transfer', at: 6 * S, service: 'main', host: 'a' };
     expect(leaders(under([failover('b', S)], [...apart, transfer]))).toEqual(['a']);
   });
 
-  test('a policy’s change of voters follows an operator’s', () => {
+  test('a policy can change the voters after a manual takeover', () => {
     const rule = { id: 'both', hosts: ['b'], when: { silent: ['c'] }, members: ['a', 'b'] };
     const simulation = under([rule], [takeover(S, 'b'), { kind: 'crash', at: 2 * S, host: 'c' }]);
     expect(simulation.deciders('main', 'x', ['a', 'b'])).toEqual([['a', 'b']]);
@@ -86,7 +89,7 @@ describe('a takeover of a service that a flow calls', () => {
       bounced: { reply: 'insufficient' },
     },
   };
-  /** The flow runs at `a`, beside the old primary, and so goes on calling it in the partition. */
+  /** The payment coordinator shares host `a` with the old primary, so it keeps calling it during the partition. */
   function shop(snapshotAfter: number) {
     const { services, clients, ...rest } = sites({ ...ASYNC, snapshotAfter }, [
       { kind: 'cut', at: 2 * S, fibres: ['a-b', 'a-c'] },
@@ -104,7 +107,7 @@ describe('a takeover of a service that a flow calls', () => {
         .map((one) => ({ ...one, service: 'shop', site: 'a', host: 'a' })),
     };
   }
-  /** From the history and the new primary's account alone. */
+  /** Ids of acknowledged payments that have no debit in the new primary's account. */
   function missingFromBooks(simulation: Simulation): number[] {
     const { postings } = accountOf(simulation.held(1, 'x')!);
     const booked = new Set(postings.map(({ id }) => parentOperation(id)));
@@ -114,7 +117,7 @@ describe('a takeover of a service that a flow calls', () => {
   }
 
   test.each([100_000, 4])(
-    'loses the payments whose debit is missing from the final books, with a snapshot every %i entries @prove',
+    'reports as lost the payments whose debit the new primary lacks, with a snapshot every %i entries @prove',
     (snapshotAfter) => {
       const simulation = played(shop(snapshotAfter), 2900 * MS);
       expect(simulation.measures().lostWrites).toEqual([]);
@@ -128,7 +131,7 @@ describe('a takeover of a service that a flow calls', () => {
     },
   );
 
-  test('shows those debits as not applied while the old primary still serves', () => {
+  test('reports debits that the new primary lacks as not applied, even while the old primary still serves', () => {
     const simulation = played(shop(100_000), 3900 * MS);
     const { operations } = evaluate({ measure: 'ok', notApplied: ['debit'] }, simulation);
     expect(operations).toEqual(missingFromBooks(simulation));

@@ -58,7 +58,7 @@ describe('measures of the values that reads returned', () => {
     },
   );
 
-  test('never compare different clients’ reads, and valueAge is null for a client without reads', () => {
+  test('ignore changes between different clients’ reads, and give a null valueAge for a client without reads', () => {
     expect(evaluate({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
     expect(
       evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,

@@ -156,8 +156,7 @@ test('reading from an operation that later failed gives a thin-air proof', () =>
       records.map((one, at) => (at === refused ? { ...one, outcome: 'failed' as const } : one)),
     ).rungs;
   };
-  // Updates 0 → 1 and 0 → 3 fork, and 1 is read. The test then marks the write of 1 as failed, so that read has no
-  // source.
+  // The test marks the write of 1 as failed, so the operation that read 1 has no valid source.
   const fork = drawn('update-register', 0)`
     [------]  cas [0, 1]
      [-]      update 2 → [1, 2]

@@ -24,7 +24,7 @@ test('an operation’s reads and writes depend on its kind and outcome', () => {
   ]);
   expect([accessesOf(read, 'unknown'), accessesOf(update, 'unknown')]).toEqual([[], [made]]);
   expect([accessesOf(update, 'declined'), accessesOf(update, 'failed')]).toEqual([[saw], []]);
-  // A CAS implies its read (the expected version) even before it completes.
+  // A CAS counts as reading its expected version even before it completes.
   const { seen: _, ...rest } = update;
   const cas = { ...rest, op: { f: 'cas', key: 'x', expected: write.id, data: 0 } } as const;
   expect([accessesOf(cas), accessesOf(cas, null)]).toEqual([

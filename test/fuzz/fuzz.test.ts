@@ -1,7 +1,4 @@
-/**
- * Fuzzes untrusted input: links, scenario and case study files, and histories. Each must give a result within
- * bounded work and memory. `npm run prove` tries a million links and 100,000 files.
- */
+/** Fuzzes the parsers of links, files and histories, which must finish within bounded work and memory. */
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -60,10 +57,7 @@ async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly Shar
 
 /** Limit on function calls plus blocks entered for one input. A valid scenario takes on the order of 10,000. */
 const WORK_MAX = 500_000;
-/**
- * The work limit for a case study file. Higher, because its scenario is resolved per variant and strategy, and
- * again whenever invalid parts are dropped.
- */
+/** A higher work limit for case study files, whose scenario is resolved for each variant and strategy. */
 const SYSTEM_WORK_MAX = 10_000_000;
 /** Limit on heap growth in bytes over all inputs. */
 const GROWN_MAX = 20_000_000;

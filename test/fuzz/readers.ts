@@ -1,7 +1,4 @@
-/**
- * The fuzzed parsers, each with valid examples to corrupt. A parser must return a run, a history or a declared
- * problem; any exception is a crash.
- */
+/** The fuzzed parsers, with valid examples to corrupt. Any exception counts as a crash. */
 import { deflateSync, strToU8 } from 'fflate';
 import * as fc from 'fast-check';
 import { BUILT_IN, LIMITS, builtIn, createSimulation } from '../../src/engine/index.ts';
@@ -27,7 +24,7 @@ import { corruptData, corruptText } from './corrupt.ts';
 
 export interface Reader {
   readonly damaged: (dice: Dice) => string;
-  /** Parses the input and returns a short label for the result. Throws if the result is not a declared one. */
+  /** Parses the input and returns a short label for the result. Throws on an undeclared kind of result. */
   readonly answer: (text: string, dice: Dice) => string;
 }
 
@@ -108,10 +105,7 @@ const links: Reader = {
   answer: (text, dice) => answerOf(openFragment(text), dice),
 };
 
-/**
- * The work limit assumes small files, so drop `upi-evening` (just `upi` plus many background clients) and most of
- * `paytm`'s background clients.
- */
+/** The work limit assumes small files, so drop `upi-evening` and most of `paytm`'s background clients. */
 const SMALL_SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((builtIn) =>
   builtIn.name === 'paytm'
     ? {
@@ -139,10 +133,7 @@ const SYSTEMS = await Promise.all(
   ),
 );
 
-/**
- * Parses each corrupted case study twice: as a file, which any error rejects as a whole, and inside a link, where
- * invalid parts are dropped.
- */
+/** Parses each corrupted case study as a file (rejected on any error) and in a link (bad parts dropped). */
 const systems: Reader = {
   damaged: (dice) => {
     const file = dice.oneOf(SYSTEMS);

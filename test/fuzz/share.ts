@@ -1,7 +1,6 @@
 /**
- * One fuzzing shard, run as a process: `node share.mjs READER FROM TO MEASURED` tries the inputs for these seeds
- * and prints the results as JSON. For the first `MEASURED` inputs, work is counted with V8's coverage counters
- * (calls and blocks entered) rather than timed.
+ * One fuzzing process: `node share.mjs READER FROM TO MEASURED` tries that seed range and prints JSON. Work is counted,
+ * with V8's coverage counters, for the first `MEASURED` inputs.
  */
 import { Session } from 'node:inspector/promises';
 import { Dice } from '../../src/engine/swarm/dice.ts';

@@ -1,7 +1,4 @@
-/**
- * A corrupt history file must give a result rather than a crash, and a truncated one must never get a verdict.
- * `npm run prove` tries 10,000 files, `npm test` 1,000.
- */
+/** A corrupt history file must not crash the reader, and a truncated one must never be checked as if complete. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { judgeRecord } from '../../src/history-io/check.ts';

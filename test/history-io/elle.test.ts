@@ -51,10 +51,13 @@ test.each([
   ['another order', '[:w 2 5] [:r 1 nil]'],
   ['fewer steps', '[:r 1 nil]'],
   ['a write for a read', '[:w 1 4] [:w 2 5]'],
-])('a transaction that completes with %s is rejected at that line', (_, steps) => {
-  const text = edn('0 invoke txn [[:r 1 nil] [:w 2 5]]', `0 ok txn [${steps}]`);
-  expect(read(text)).toMatchObject([{ problem: { kind: 'other-operation', line: 2 } }]);
-});
+])(
+  'a transaction whose completion differs from its invocation (%s) is rejected at that line',
+  (_, steps) => {
+    const text = edn('0 invoke txn [[:r 1 nil] [:w 2 5]]', `0 ok txn [${steps}]`);
+    expect(read(text)).toMatchObject([{ problem: { kind: 'other-operation', line: 2 } }]);
+  },
+);
 
 test.each([
   [
@@ -90,7 +93,7 @@ test.each([
   expect(namesOf(completed(...transactions))).toEqual(names);
 });
 
-test('a stale read that closes many cycles is explained by the shortest', () => {
+test('a stale read that is part of many dependency cycles is explained by the shortest one', () => {
   const chain = Array.from({ length: 200 }, (_, at) => [
     `[:append ${at} 1] [:r ${at + 1} nil]`,
     `[:r ${at} [1]]`,

@@ -38,7 +38,7 @@ const FORMS = [
   ['edn', true],
 ] as const;
 
-/** For each export format: the overall verdict and the number of unchecked operations. */
+/** For each export format, returns the history check's result and the number of unchecked operations. */
 const checked = (simulation: Simulation) =>
   FORMS.map(([format, updates]) => {
     const judgements = read(runText(simulation, format, updates)).map((record) => {
@@ -63,7 +63,7 @@ const inAllForms = (verdict: string, unchecked: number) =>
 const live = new Set<string>();
 
 test.each(CASES)(
-  '%s: the exported history gets the online checker’s verdict',
+  '%s: checking the exported history gives the same result as the check during the run',
   (_, run, { fibres }) => {
     const faults = fc.record({
       seed: fc.nat(1_000_000),
@@ -89,7 +89,7 @@ test.each(CASES)(
   },
 );
 
-test('the export test cases covered every scenario, both verdicts, and unchecked keys', () => {
+test('the export test cases cover every scenario, valid and violating runs, and unchecked keys', () => {
   expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
   expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });

@@ -68,7 +68,7 @@ test('the initial value is inferred only from reads that precede every write', (
   const judged = (...rows: string[]) => judgeRecord(read(`[${rows.join(',')}]`)[0]!);
   expect(judged(write, reads(7))).toMatchObject({
     judgement: { verdict: 'violated', firstBad: 3 },
-    // No read precedes the first write.
+    // No read precedes the first write, so the initial value is assumed to be null.
     assumed: { value: null },
   });
   expect(judged(reads(7), write)).toMatchObject({
@@ -86,7 +86,7 @@ describe('initial value inference', () => {
   const writes = (key: string, value: number): string[] =>
     ['invoke', 'ok'].map((type) => `8 ${type} write ["${key}" ${value}]`);
 
-  test('does not accept a value already written to another key', () => {
+  test('does not infer an initial value that was already written to another key', () => {
     expect(verdictOf(...writes('tea', 9), ...reads('rice', '9'))).toBe('violated');
     const cas = ['invoke', 'ok'].map((type) => `7 ${type} cas ["rice" [9 1]]`);
     expect(verdictOf(...writes('tea', 9), ...cas)).toBe('violated');
@@ -111,7 +111,7 @@ describe('initial value inference', () => {
     expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
   });
 
-  test('warns when the verdict depends on whether a value came from another key', () => {
+  test('warns when the result depends on rejecting an initial value that was written to another key', () => {
     const mixed = [...writes('tea', 6), ...reads('rice', '6')];
     expect(verdictAndWarnings(mixed)).toEqual(['violated', 'initial-rejected']);
     expect(verdictAndWarnings(mixed, { init: 6 })).toEqual(['ok']);
@@ -126,7 +126,7 @@ describe('initial value inference', () => {
     expect(verdictAndWarnings(table)).toEqual(['ok', 'initial-of-other-key']);
   });
 
-  test('ignores a read of nil that the model treats as unanswered', () => {
+  test('ignores a read of nil, with a warning, if the data model treats nil as no answer', () => {
     const [nil, two] = [reads('tea', 'nil'), reads('tea', '2')];
     expect(verdictAndWarnings([...two, ...nil])).toEqual(['ok', 'nil-reads']);
     expect(verdictAndWarnings([...nil, ...two], { model: 'cas-jepsen' })).toEqual([
@@ -164,7 +164,7 @@ describe('a bank history with many transfers pending at its first read', () => {
       ),
     );
 
-  test('is checked from that read on, with a warning', () => {
+  test('is checked only from that first read onwards, with a warning', () => {
     expect(bank('{:a 37, :b 63}')).toMatchObject({
       judgement: { verdict: 'ok' },
       warnings: [{ kind: 'unknown-balances' }],

@@ -32,15 +32,18 @@ test.each([
     ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [:key-does-not-exist "no"]'],
   ],
   ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
-])('warns %s for an anomaly that Jepsen’s model ignores', (kind, events) => {
-  const text = edn(
-    ...done(0, 'write', '[8 1]'),
-    ...events,
-    '2 invoke read [8 nil]',
-    '2 ok read [8 1]',
-  );
-  expect(judged(text)).toMatchObject({ judgement: { verdict: 'ok' }, warnings: [{ kind }] });
-});
+])(
+  'gives the warning %s, with the verdict ok, for an anomaly that Jepsen’s model ignores',
+  (kind, events) => {
+    const text = edn(
+      ...done(0, 'write', '[8 1]'),
+      ...events,
+      '2 invoke read [8 nil]',
+      '2 ok read [8 1]',
+    );
+    expect(judged(text)).toMatchObject({ judgement: { verdict: 'ok' }, warnings: [{ kind }] });
+  },
+);
 
 type Case = readonly [
   what: string,

@@ -137,8 +137,7 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // Status fields inside Porcupine's `Input` object mean nothing to the importer, so there only a warning is
-    // expected.
+    // The importer ignores status fields in Porcupine's `Input`, so those cases expect only a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

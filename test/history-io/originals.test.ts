@@ -1,7 +1,4 @@
-/**
- * Rewrites the recorded histories in their original notations, which state neither model nor initial value.
- * Inferring both must preserve every verdict.
- */
+/** Exports recorded histories without model or initial value; inferring both must keep every verdict. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RecordedHistory } from '../../src/engine/index.ts';
@@ -28,7 +25,6 @@ const asLog = ({ events }: RecordedHistory): string =>
     )
     .join('\n');
 
-/** Plain Jepsen EDN, without the header comment that our exports add. */
 const asEdn = (history: RecordedHistory): string =>
   writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 

@@ -104,7 +104,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'a get that returns %j makes the verdict unknown only if its meaning matters',
+    'an ambiguous get that returns %j gives the verdict unknown only if it could change the result',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);

@@ -113,23 +113,26 @@ test('transactions with :f read or write are recognized as rw-register', () => {
 test.each([
   ['overlaps the first transfer', '0 invoke read nil', '1 invoke transfer'],
   ['comes after it', '1 invoke transfer', '0 invoke read nil'],
-])('infers a bank’s initial balances when the first read %s', (_, first, second) => {
-  const transfer = '{:from :a, :to :b, :amount 10}';
-  const spelled = (event: string): string =>
-    event.endsWith('transfer') ? `${event} ${transfer}` : event;
-  const text = edn(
-    spelled(first),
-    spelled(second),
-    `1 ok transfer ${transfer}`,
-    '0 ok read {:a 20, :b 30}',
-    '0 invoke read nil',
-    '0 ok read {:a 20, :b 30}',
-  );
-  expect(judged(text)).toMatchObject({
-    judgement: { model: 'bank', verdict: 'ok' },
-    assumed: { value: { a: 30, b: 20 } },
-  });
-});
+])(
+  'infers a bank’s initial balances from a transfer and a first read that %s',
+  (_, first, second) => {
+    const transfer = '{:from :a, :to :b, :amount 10}';
+    const spelled = (event: string): string =>
+      event.endsWith('transfer') ? `${event} ${transfer}` : event;
+    const text = edn(
+      spelled(first),
+      spelled(second),
+      `1 ok transfer ${transfer}`,
+      '0 ok read {:a 20, :b 30}',
+      '0 invoke read nil',
+      '0 ok read {:a 20, :b 30}',
+    );
+    expect(judged(text)).toMatchObject({
+      judgement: { model: 'bank', verdict: 'ok' },
+      assumed: { value: { a: 30, b: 20 } },
+    });
+  },
+);
 
 test('a keyed CAS may be written as [key old new]', () => {
   const text = edn(
@@ -219,7 +222,7 @@ describe('history import edge cases', () => {
     expect([twice.judgement.verdict, twice.why]).toEqual(['unknown', 'undecided']);
   });
 
-  test('a read that includes the transaction’s own append still constrains the list order', () => {
+  test('two transactions that each read only their own append to one list have incompatible orders', () => {
     const text = edn(
       '0 invoke txn [[:append 1 7] [:r 1 nil]]',
       '1 invoke txn [[:append 1 8] [:r 1 nil]]',

@@ -23,7 +23,7 @@ const NEEDS: Readonly<Record<string, (event: Fields) => boolean>> = {
     isText(args['name']),
 };
 
-/** Times are whole microseconds from the start of the trace. */
+/** Trace times are whole microseconds. */
 const isTime = (value: unknown): boolean => isWhole(value) && value >= 0;
 
 function asynchronous({ ts, cat, id }: Fields): boolean {

@@ -19,10 +19,7 @@ import type { Language } from '../../src/i18n/load.ts';
 const MONEY =
   /₹|rupee|\bpa(?:y|ys|id|ying|yments?)\b|balance|wallet|deposit|paise|पेमेंट|बैलेंस|वॉलेट|डिपॉज़िट|पैसे/iu;
 
-/**
- * Messages that may mention money for any data type: the guided intro is always about a wallet, and the others
- * occur only for payments between banks.
- */
+/** Keys of messages that always mention money: the wallet-based intro, and payments between banks. */
 const OF_MONEY =
   /^page\.(?:opening|bets|doors)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
 

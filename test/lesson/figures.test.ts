@@ -84,7 +84,7 @@ test('the figure shows a payment as acknowledged only if it reaches the replicas
   ]);
 });
 
-test('the figure marks a write as lost only after the repair', () => {
+test('the figure marks a write as lost only after the partition heals', () => {
   const always = lessonOf('always');
   expect(boxes(always, 2).join()).not.toMatch(/lost|kept/);
   expect(boxes(always, 3)).toEqual([

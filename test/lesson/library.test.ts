@@ -19,7 +19,7 @@ import { loadLearn } from '../../src/i18n/catalogues.ts';
 
 import solutions from './solutions.json' with { type: 'json' };
 
-/** The number of extra seeds to test. Lessons with background traffic take a second per run, so by default get none. */
+/** Extra seeds to test. Lessons with background traffic are slow (1 s per run), so need PROVE. */
 const seedsOf = ({ id }: Lesson): number =>
   process.env['PROVE'] ? 20 : ['likes', 'boards', 'sunny'].includes(id) ? 0 : 2;
 

@@ -1,7 +1,4 @@
-/**
- * Tests untrusted scenario files: corrupted bytes, corrupted fields, and valid JSON with absurd values. Each
- * rejection must name the field and leave the current run untouched.
- */
+/** Tests corrupted scenario files: each rejection must name the field and leave the current run as is. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, LIMITS, resolveScenario } from '../../src/engine/index.ts';
@@ -134,7 +131,7 @@ test(`of ${FILES.toLocaleString('en')} corrupted files, each one that is rejecte
     fc.property(fc.oneof(inBytes, inOneField), ({ text, at }) => {
       const opened = openText(text);
       if (opened.ok) {
-        // Some corruptions leave the file valid; it must then also resolve.
+        // Some corruptions leave the file valid; `resolveScenario` must then accept it too.
         expect(resolveScenario(opened.link.run).ok).toBe(true);
         return;
       }

@@ -19,10 +19,7 @@ import { openAppHarness } from '../worker/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/**
- * A link written by engine revision 4: scenario `merging`, strategy `shared-out`, with the seats set to
- * `last-writer`, which is no longer valid.
- */
+/** A revision 4 link to the scenario `merging` that sets its seats to the now invalid `last-writer`. */
 const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
 
 const STOCK = 'services.main.keys.stock';
@@ -97,7 +94,7 @@ test.each([
   expect(revisionText(en, harness.state().notice!.parameters)).toContain(en.migrated);
 });
 
-test('simulate warns that an old link or file was migrated', () => {
+test('the `simulate` command warns that an old link or file was migrated', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cap-migrated-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'run.json');

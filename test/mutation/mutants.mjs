@@ -68,10 +68,7 @@ function ofExpression(code, node) {
   return [];
 }
 
-/**
- * Returns up to two mutants of a condition: its negation (unless an operator mutant covers it), and `false` if it
- * guards an early exit.
- */
+/** Mutates a condition to its negation (unless redundant) and, if it guards an early exit, to `false`. */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;
   if (!test || type === 'SwitchCase') return [];
@@ -103,10 +100,7 @@ const nameOf = (node) =>
 /** Only code in functions and class fields is mutated. Top-level code runs once and is mostly tuning constants. */
 const runsLater = (node) => /Function|PropertyDefinition/.test(node.type);
 
-/**
- * Returns all mutants of a source file, with names prefixed by `file`. The caller enables a mutant by assigning
- * its `id`.
- */
+/** Returns all mutants of a source file. Each is disabled until the caller assigns it an `id`. */
 export function mutantsOf(file, code) {
   const found = [];
   const times = new Map();

@@ -23,7 +23,7 @@ let reached = new Set();
 let asked = 0;
 let askedMax = Infinity;
 
-/** Called at every mutation site, and so in every loop, which lets it also abort infinite loops. */
+/** Returns true if mutant `id` is enabled. Also counts its calls, to abort infinite loops. */
 globalThis.mutant = (id) => {
   if (++asked > askedMax) throw new Error('This has no end.');
   if (id < 0) return false;

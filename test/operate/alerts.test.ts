@@ -7,7 +7,7 @@ import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf, simulated } from '../engine/runs.ts';
 import { recount } from './recount.ts';
 
-/** The few everyday seeds raise and clear every kind of alert under both protocols. */
+/** Seeds 2 and 43 suffice to raise and clear every kind of alert under both Raft and Dynamo. */
 const SEEDS = process.env['PROVE'] ? Array.from({ length: 100 }, (_, at) => at + 1) : [2, 43];
 const UNTIL = 45 * SECOND;
 const EDITED = {
@@ -23,7 +23,7 @@ const spansOf = ({ alerts }: Incident, name: AlertName) =>
   alerts.filter((alert) => alert.name === name).map(({ raised, cleared }) => [raised, cleared]);
 
 test(
-  `in ${SEEDS.length} random runs, alerts are raised, cleared and called false when a recount says so`,
+  `in ${SEEDS.length} random runs, the reported alerts match an independent recomputation`,
   { timeout: 600_000 },
   () => {
     const seen: Record<string, { raised: number; cleared: number; false: number }> = {};
@@ -93,7 +93,7 @@ test('suspecting a leader that is only slow is reported as a false alarm', () =>
   expect(suspicions.filter(({ faultSince }) => faultSince !== null)).toEqual([]);
 });
 
-test('a leader that crashes and restarts at once is not suspected in a false alarm', () => {
+test('a leader that crashes and restarts at once causes no false alarm', () => {
   const before = simulated(runOf({ mode: 'cp' }), 3 * SECOND);
   const leader = before.replicas.find(({ slot }) => before.facts(slot)!.role === 'leader')!;
   const host = before.scenario.hosts[leader.host]!.id;

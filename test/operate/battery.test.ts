@@ -34,7 +34,7 @@ const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
 describe('the battery', SLOW, () => {
-  test('replaces the scenario’s faults with its standard fault tests, and finds that CP keeps its guarantees but misses the SLA', () => {
+  test('finds that CP keeps its guarantees but misses the SLA under the standard fault tests', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
     expect(answers).toMatchObject({
@@ -53,7 +53,7 @@ describe('the battery', SLOW, () => {
     }
   });
 
-  test('finds that AP meets the SLA but loses writes, even in a restart if the commit log syncs periodically', () => {
+  test('finds that AP with a periodic commit log meets the SLA but loses writes in conflicts and restarts', () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));
@@ -78,7 +78,7 @@ describe('the battery', SLOW, () => {
     }
   });
 
-  test('rates a run in which no request is answered as `untested`, and fails its availability check', () => {
+  test('rates a run in which no request is answered as `untested` and unavailable', () => {
     const plan = planBattery(runOf({}));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const crashes = simulated(isolation.run, 0).scenario.hosts.map(({ id: host }) => ({
@@ -94,7 +94,7 @@ describe('the battery', SLOW, () => {
     expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({ answer: 'no', value: 0 });
   });
 
-  test('does not pass the SLA of a system whose waiting room lets almost nobody in @prove', () => {
+  test('fails the SLA check if admission control (the waiting room) admits almost no requests @prove', () => {
     const plan = planBattery(runOf({ mode: 'ap' }));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const closed = { kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 } as const;

@@ -20,7 +20,7 @@ function replayed(found: Finding | null) {
   return simulated(link.value.run, link.value.playhead);
 }
 
-/** The size of the smallest set of links that leaves some client without a majority, by trying all sets. */
+/** Brute force: the fewest link cuts that leave some client unable to reach a majority. */
 function fewestLinks(scenario: Scenario): number {
   const silences = (cut: string[]): boolean =>
     strandedSites(scenario, cut).length > 0 ||
@@ -61,7 +61,7 @@ describe('Break my system', { timeout: 600_000 }, () => {
       expect(found!.faults.map(({ kind }) => kind)).toEqual(
         Array(fewestLinks(simulation.scenario)).fill('cut'),
       );
-      // What opens on the map has the whole outage, and the cuts that are its only cause.
+      // By `found.moment`, the run must show the full outage, caused only by the cuts.
       const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
         run: found!.run,
         until: found!.moment,
@@ -72,7 +72,7 @@ describe('Break my system', { timeout: 600_000 }, () => {
       const { from, to } = found!.faults[0]!;
       for (const fault of found!.faults) expect(fault).toMatchObject({ from, to });
       for (const { faultSince } of suspicions) expect(faultSince).toBe(from);
-      // The cuts last no longer than it takes for the last request to fail.
+      // The cuts heal just after the last request has failed.
       const finished = simulation.history.map(({ finishedAt }) => finishedAt);
       expect(to - Math.max(...finished)).toBeGreaterThan(0);
       expect(to - Math.max(...finished)).toBeLessThanOrEqual(ms(100));

@@ -264,7 +264,7 @@ describe('advice', () => {
     expect(advice[0]!.inconsistent).toBeGreaterThanOrEqual(rerun.measures().staleReads);
   });
 
-  test('recommends CP or SERIAL, but not QUORUM, for two payments that race', () => {
+  test('recommends CP or SERIAL, but not QUORUM, for two concurrent payments', () => {
     const { advice } = advised(planted('ap', [pay(at, 'asha', 1), pay(at, 'ravi', 1)], {}));
     expect(advice).toMatchObject([{ id: 'cp', helps: 'inconsistent', inconsistent: 0 }]);
   });

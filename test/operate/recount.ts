@@ -1,7 +1,4 @@
-/**
- * Recounts a run's alerts by the definitions in src/engine/operate/README.md, with none of that folder's code.
- * Operate listens to notes and messages; this reads the replicas' own variables after every step.
- */
+/** Independently recomputes a run's alerts from replica state, as src/engine/operate/README.md defines them. */
 import { createSimulation } from '../../src/engine/index.ts';
 import type { OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
 import type { AlertName, Thresholds } from '../../src/engine/internal.ts';
@@ -29,7 +26,7 @@ interface Suspicion {
 
 const isRaft = ({ protocol }: ReplicaView): boolean => protocol.name === 'raft';
 
-/** Keeps, for each ordered pair of replicas, the last moment at which the first could not reach the second. */
+/** Records, for each ordered pair of replicas, when the first was last unable to reach the second. */
 function faultLog(simulation: () => Simulation) {
   const faultyUntil = new Map<string, number>();
   const cut = new Set<number>();
@@ -74,9 +71,9 @@ function faultLog(simulation: () => Simulation) {
 
 function suspicionLog(simulation: () => Simulation, faultyUntil: ReadonlyMap<string, number>) {
   const all: Suspicion[] = [];
-  /** By pair: when the newest sign of life that the first has had from the second was sent. */
+  /** Send time of the latest message that a replica received from a peer, keyed by "replica peer". */
   const heard = new Map<string, number>();
-  /** By Raft replica: the last leader that it knew, itself included. */
+  /** The last leader known to each Raft replica, which may be the replica itself. */
   const known = new Map<number, number>();
   const openAt = (by: number) => all.filter((one) => one.by === by && one.until === Infinity);
   const forget = (now: number, by: number): void => {
@@ -127,7 +124,7 @@ function suspicionLog(simulation: () => Simulation, faultyUntil: ReadonlyMap<str
       heard.set(`${to} ${from}`, Math.max(sentAt, silentSince(to, from)));
     },
     stepped(now, slot, input) {
-      // Replicas first step while the simulation is being created.
+      // Ignore the callbacks at time 0, which occur before the simulation has been constructed.
       if (now === 0) return;
       const replica = simulation().replicas[slot]!;
       const isTimeout = input.kind === 'timeout' && input.timer === 'election';
@@ -142,7 +139,7 @@ function suspicionLog(simulation: () => Simulation, faultyUntil: ReadonlyMap<str
   return { observer, all };
 }
 
-/** What the running replicas hold: a log position under Raft, and else a stamp for each key. `era` counts changes of protocol. */
+/** Each live replica's applied index (Raft) or timestamp per key. `era` counts protocol switches. */
 function snapshotOf(simulation: Simulation, era: number) {
   const running = simulation.replicas.filter(({ state, outdated }) => state && !outdated);
   const holdings = (running.length > 1 ? running : []).map((replica) => {
@@ -165,7 +162,7 @@ function snapshotOf(simulation: Simulation, era: number) {
   };
 }
 
-/** The greatest lag at the last of these snapshots, which are a second apart. */
+/** The largest replication lag at the time of the last snapshot. Snapshots are 1 s apart. */
 function lagAt(past: readonly ReturnType<typeof snapshotOf>[]): number {
   const now = past.at(-1)!;
   const oldest = past.findIndex((then, second) => {
@@ -187,7 +184,7 @@ function lagAt(past: readonly ReturnType<typeof snapshotOf>[]): number {
   return oldest < 0 ? 0 : (past.length - 1 - oldest) * SECOND;
 }
 
-/** For a run of one service under Raft or Dynamo, whose keys hold registers. */
+/** Recomputes the alerts of a run that has one Raft or Dynamo service with register keys. */
 export function recount(run: Run, until: number, limits: Thresholds) {
   const faults = faultLog(() => simulation);
   const suspicions = suspicionLog(() => simulation, faults.faultyUntil);

@@ -80,7 +80,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // This write of 400 reaches the replicas before the payment reads them, so the final balance must be 300.
+    // The write of 400 arrives before the pending payment of 100 reads the balance, so 300 must remain.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -168,7 +168,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));
-    // The write to n2 is lost, while heartbeats continue.
+    // n2 misses the write but keeps getting heartbeats. Its read must still report how stale it is.
     nodes.drop(0, 2);
     nodes.run(SECOND);
     const id = nodes.invoke(2, read());
@@ -176,10 +176,10 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     return seen?.data === 500 || age >= SECOND;
   },
 
-  // This bug adds counters when merging, so a change that both replicas already have is counted twice.
+  // This bug sums counters on merge, so a change that both replicas have is counted twice.
   'adds-when-merging': (given) =>
     writtenTogether(given, KINDS.counter, () => ({ kind: 'add', amount: 1 })),
-  // All three adds happen within the same second, so tags taken from the clock would collide.
+  // The adds happen in the same second, so OR-set tags derived from the clock would collide.
   'tags-by-clock': (given) =>
     writtenTogether(given, KINDS.set, (item) => ({ kind: 'act', name: 'add', fields: { item } })),
 

@@ -27,8 +27,7 @@ test('randomly chosen quorums are uniformly distributed and reproducible from th
     const [reads, writes] = [askedIn(nodes, 'read'), askedIn(nodes, 'write')];
     for (const asked of [reads, writes]) {
       for (const pair of ['01', '02', '12']) {
-        // Each of the three replica pairs should be chosen 80 times in 240, within five standard deviations of
-        // 7.3.
+        // Each of 3 replica pairs is expected 80 times in 240. Allow 37, which is five standard deviations.
         expect(Math.abs(asked.filter((each) => each === pair).length - 80)).toBeLessThan(37);
       }
     }
@@ -111,7 +110,7 @@ test('Cassandra: speculative retry asks one more replica when a reply is late', 
   expect(notes).toHaveLength(1);
 });
 
-test('Cassandra: speculative retry waits for a percentile of recent reads, or initially half the timeout', () => {
+test('Cassandra: the speculative retry delay is a percentile of read latency, initially half the timeout', () => {
   const nodes = new Cluster(3, { ...NO_REPAIR, speculativeRetry: '80p' });
   /** Returns the latency of a read whose first request to another replica is lost. */
   const rescued = (): number => {
@@ -127,10 +126,10 @@ test('Cassandra: speculative retry waits for a percentile of recent reads, or in
     nodes.now += took * MS;
     nodes.deliverAll();
   }
-  // The percentile is recomputed only every 5 s.
+  // The percentile is recomputed only every 5 s, so the delay is still the initial half timeout.
   expect(rescued()).toBe(2500 * MS);
   nodes.run(5 * SECOND);
-  // The speculative retry now fires after the 80th percentile of the twelve reads so far: the tenth fastest, at 100 ms.
+  // The retry delay is now 100 ms, the 80th percentile of the reads so far.
   expect(rescued()).toBe(100 * MS);
 });
 

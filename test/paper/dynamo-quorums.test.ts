@@ -1,8 +1,4 @@
-/**
- * Tests placement, quorums, unavailability and hints on replicas that the test drives directly, without the
- * simulation kernel. Each test checks one claim of the Dynamo paper (DeCandia et al., SOSP 2007; § as numbered
- * there) or of Apache Cassandra's documentation.
- */
+/** Checks placement, quorums and hints against the Dynamo paper (SOSP 2007, cited by §) and Cassandra's docs. */
 import { expect, test } from 'vitest';
 import { advanceVector, compare, joinVectors } from '../../src/engine/causality/version-vector.ts';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
@@ -200,7 +196,7 @@ test('Cassandra: write time-out 2 s, read time-out 5 s', () => {
   expect(nodes.replies.get(saw)).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
 });
 
-test('Cassandra: a hint does not count towards ONE and above', () => {
+test('Cassandra: a write at ONE fails if no owner is reachable, since a hint does not count', () => {
   const nodes = new Cluster(4, { n: 2, read: 'ONE', write: 'ONE', quorum: 'strict' });
   const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);

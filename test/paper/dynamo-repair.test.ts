@@ -1,8 +1,4 @@
-/**
- * Tests repair, conflict resolution, retries and crashes on replicas that the test drives directly, without the
- * simulation kernel. Each test checks one claim of the Dynamo paper (DeCandia et al., SOSP 2007) or of Apache
- * Cassandra's documentation.
- */
+/** Checks repair, conflicts, retries and crashes against the Dynamo paper (SOSP 2007) and Cassandra's docs. */
 import { expect, test } from 'vitest';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder } from '../../src/engine/protocol/dynamo/ring.ts';
@@ -102,7 +98,7 @@ test('last writer wins: one of two acknowledged concurrent writes is discarded a
   expect([...dropped]).toEqual([south]);
 });
 
-test('with skewed clocks even a write that began after the other had finished is lost', () => {
+test('with skewed clocks, a write can be overwritten by one that finished before it began', () => {
   const slow = -10 * SECOND;
   const nodes = new Cluster(3, { read: 'ONE', write: 'ONE' }, [0, slow, slow]);
   nodes.invoke(0, write(500));

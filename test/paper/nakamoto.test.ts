@@ -1,7 +1,4 @@
-/**
- * Tests the rules of section 5 and the mining race of section 11 in Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash
- * System" (2008).
- */
+/** Tests sections 5 (rules) and 11 (mining race) of Nakamoto's Bitcoin paper (2008). */
 import { describe, expect, test } from 'vitest';
 import { composeSimulation, createSimulation, scenarioProblems } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
@@ -56,13 +53,10 @@ describe('the race between 10 % and 90 % of the mining power', () => {
    */
   const EXACT = [0.2, 0.056, 0.01712, 0.005456, 0.0017818, 0.0005914];
   const PRINTED = [0.2045873, 0.0509779, 0.0131722, 0.0034552, 0.0009137, 0.0002428];
-  /** A lead in blocks at which the race is abandoned: the 10 % miner would catch up once in 9^8 races. */
+  /** Abandon a race once the 10 % miner is this many blocks behind: it would catch up only once in 9^8. */
   const HOPELESS = 8;
 
-  /**
-   * Races miners with 10 % and 90 % of the hash power. Returns the stronger one's chain height when the weaker one was
-   * last tied or ahead.
-   */
+  /** Races a 10 % against a 90 % miner. Returns the latter's chain height when it last had no lead. */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -90,13 +84,13 @@ describe('the race between 10 % and 90 % of the mining power', () => {
           return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
-      // The Bitcoin paper's approximations differ from the exact values, and 100,000 races are enough to show it.
+      // With PROVE, there are enough races to show that the Bitcoin paper's approximations are off.
       if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
     },
   );
 });
 
-test('a payment is acknowledged once its block has enough confirmations, and is visible to reads from then on', () => {
+test('a payment is acknowledged and visible to reads once its block has enough confirmations', () => {
   const run = createSimulation(
     runOf({ scenario: twoMiners({ confirmations: 4 }, [pay(SECOND, 'small', 100)]) }),
   );
@@ -173,7 +167,7 @@ describe('after a partition', () => {
   test.each([
     ['does not bring back a payment that was dropped, though a deposit covers it', 400, 110, 700],
     ['keeps a discarded payment that still fits', 100, 101.1, 600],
-  ])('a restart %s', (_, amount, crashesAt, balance) => {
+  ])('a miner’s restart %s', (_, amount, crashesAt, balance) => {
     const change = { kind: 'add', amount: 500 } as const;
     const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
     const at = Math.round(crashesAt * SECOND);
@@ -229,7 +223,7 @@ test('the payments counted as undone are those that were confirmed and are missi
   expect(total).toBeGreaterThan(100);
 });
 
-test('a blockchain service can switch to another mode with its confirmed balances, but no service can switch to a blockchain mode', () => {
+test('a service can switch out of a blockchain mode, keeping its confirmed balances, but not into one', () => {
   const to = (mode: string) =>
     ({ kind: 'switch', at: 60 * SECOND, service: 'main', mode }) as Intervention;
   for (const mode of ['cp', 'ap']) {
@@ -282,7 +276,7 @@ test('a miner whose mempool is full refuses further payments @prove', () => {
   ).toEqual([MEMPOOL_MAX, MEMPOOL_MAX]);
 });
 
-test('a scenario with too many blocks or votes is refused by the field that causes them @prove', () => {
+test('a scenario that would produce too many blocks or votes is rejected, naming the responsible field @prove', () => {
   const problems = (scenario: Scenario) =>
     scenarioProblems(scenario).map(({ kind, path }) => `${kind} ${path}`);
   expect(problems(twoMiners({ blockInterval: ms(1) }))).toEqual([

@@ -1,4 +1,3 @@
-/** Helpers that drive Paxos message by message on Dynamo replicas, without the simulation kernel. */
 import type { OperationId, ReplicaId } from '../../src/engine/model.ts';
 import type { DynamoMessage } from '../../src/engine/protocol/dynamo/types.ts';
 import { Cluster, pay, read } from '../trace/dynamo/cluster.ts';
@@ -19,10 +18,7 @@ export const inFlight = (nodes: Cluster, kind: Kind): Flight[] =>
 /** Removes all messages in flight and returns them, so that a test can lose them or deliver them late. */
 export const withhold = (nodes: Cluster): Flight[] => nodes.flights.splice(0);
 
-/**
- * Starts a payment at replica `at` and runs Paxos's prepare and read rounds with n1, leaving the Propose messages in
- * flight.
- */
+/** Runs a payment's prepare and read rounds between `at` and n1, leaving its Propose messages in flight. */
 export function proposePayment(nodes: Cluster, at: ReplicaId, amount: number): OperationId {
   const id = nodes.invoke(at, pay(amount));
   nodes.exchange(at, 1, 'paxos-prepare');

@@ -1,4 +1,4 @@
-/** Tests the rules of "Paxos Made Simple" (Lamport 2001), and the additions in Cassandra's lightweight transactions. */
+/** Tests "Paxos Made Simple" (Lamport 2001) and Cassandra's additions for lightweight transactions. */
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/model.ts';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
@@ -25,7 +25,7 @@ const kindsInFlight = (nodes: Cluster) => [
 const WITHOUT_N0 = groups([1, 2]);
 
 describe('an acceptor', () => {
-  test('promises a ballot, and then rejects a lower Prepare with the ballot it has promised', () => {
+  test('rejects a Prepare below its promised ballot, and replies with that ballot', () => {
     const nodes = serial();
     nodes.invoke(0, pay(100));
     nodes.invoke(2, pay(100));

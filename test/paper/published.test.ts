@@ -15,10 +15,7 @@ vi.setConfig({ testTimeout: 900_000 });
 
 interface SmokeCheck {
   readonly runs: number;
-  /**
-   * Rows of the paper's table that must match within tolerance after `runs` runs. The others only must not clearly
-   * differ.
-   */
+  /** Published rows that must be within tolerance after `runs` runs; the rest must only not be contradicted. */
   readonly settles: readonly string[];
   /** A deliberate change to one scenario that `runs` runs must detect. */
   readonly mistake: readonly [scenario: string, change: (right: Scenario) => Scenario];
@@ -80,10 +77,7 @@ function part({ published, scenarios }: Experiment, name: string) {
 }
 type Part = ReturnType<typeof part>;
 
-/**
- * Returns the published rows that the runs contradict by more than 4 standard deviations, which happens by chance
- * to 1 row in 16,000.
- */
+/** Returns the published rows that differ from the measurements by over 4 standard deviations. */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
   const [usual, wide] = [estimateRows(asked, samples, 2), estimateRows(asked, samples, 4)];
@@ -124,13 +118,13 @@ test.each([
   ['fits', 104, 101, 107],
   ['differs', 106, 105.5, 106.5],
   ['differs', 130, 110, 190],
-  // The estimate is out of tolerance, but its confidence interval overlaps the tolerance.
+  // Undecided (`open`): the estimate is out of tolerance, but its confidence interval is partly within.
   ['open', 106, 103, 109],
-  // The confidence interval is too wide for a verdict, even with an exact estimate.
+  // Undecided (`open`): the estimate is exact, but its confidence interval is too wide.
   ['open', 100, 90, 112],
   ['open', 100, 98, Infinity],
 ] as const)(
-  'a published 100 ± 5 %% gets the verdict %s for an estimate of %f in %f to %f',
+  'a published value of 100 ± 5 %% is rated %s for an estimate of %f with the interval %f to %f',
   (fit, value, low, high) => {
     const row = { ...EXPERIMENTS[0]!.published[0]!, value: 100, tolerance: 0.05 };
     expect(fitOf(row, { row: row.row, estimate: { value, low, high, count: 9 } })).toBe(fit);
@@ -140,10 +134,7 @@ test.each([
 /** Limit on runs, as a multiple of the experiment's default count. A row still undecided at the limit fails. */
 const MAX_RUNS_FACTOR = 60;
 
-/**
- * Adds runs, up to `most`, until every published row is decided: its estimate matches with a confidence interval
- * narrower than the tolerance, or is too far off to be chance.
- */
+/** Adds runs, up to `most`, until each published row is clearly within or outside its tolerance. */
 async function settle(asked: Part, most: number): Promise<ExperimentSample[]> {
   const samples: ExperimentSample[] = [];
   const open = (): boolean => {

@@ -102,7 +102,7 @@ describe('sessions (§8, dissertation 6.3)', () => {
     expect(cluster.value(2)).toBe(400);
   });
 
-  test('an entry of an earlier term that is proposed again applies once', () => {
+  test('a payment retried at a new leader that already has it uncommitted applies once', () => {
     const cluster = elected({ size: 3, initial: { x: 500 }, settings: { preVote: false } });
     cluster.invoke(0, pay(100), 0, 0);
     cluster.deliver(0, 1);
@@ -218,7 +218,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(answers(cluster, reading)).toMatchObject([{ outcome: 'ok' }]);
   });
 
-  test('a leader that loses its majority fails its reads and leaves its writes unknown', () => {
+  test('a leader that loses its majority fails pending reads and reports pending writes as unknown', () => {
     const cluster = elected({ size: 5 });
     cluster.cut(...island);
     const writing = cluster.invoke(0, write(7), 0);

@@ -9,10 +9,7 @@ const MS = 1000;
 const BALANCE = 100_000;
 const PLACES = ['dadar', 'thane', 'panvel'];
 
-/**
- * Three sites 2 ms apart, each with a client paying Rs 1 and a disk latency of `disks[i]` ms. The first becomes
- * leader because its election timer starts nearly expired.
- */
+/** Three sites 2 ms apart, each with a paying client and a disk latency of `disks[i]` ms. The first leads. */
 function slowDiskScenario(disks: number[], gap: number, timeline: Intervention[] = []): Scenario {
   return scenarioFrom({
     name: 'slow-disks',
@@ -51,8 +48,7 @@ const played = (scenario: Scenario): Simulation => simulated({ scenario, seed: 3
 
 test('a payment takes one disk write plus the network round trips', () => {
   const { latency } = played(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
-  // A payment takes 29 ms from the leader's site (a 25 ms disk write and a 4 ms round trip), and one more round
-  // trip from other sites.
+  // 25 ms for the disk write plus 4 ms per round trip: one from the leader's site, two from the others.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });

@@ -3,7 +3,7 @@ import { operationId } from '../../src/engine/model.ts';
 
 const MEMBERS = [0, 1, 2, 3, 4, 5, 6];
 
-/** The journal of a replica in `term` whose log has these terms from index 1 on. */
+/** Builds the journal of a replica in `term`. `terms` gives each log entry's term, from index 1. */
 export function logOf(term: number, terms: readonly number[], size = 2): RaftRecord[] {
   const members = MEMBERS.slice(0, size);
   const entries = terms.map((entryTerm, i) => {

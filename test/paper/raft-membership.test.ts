@@ -29,22 +29,25 @@ describe('joint consensus (§6)', () => {
     ['a majority of the new group alone', [0, 3, 4], false],
     ['a majority of the old group alone', [0, 1], false],
     ['majorities of both', [0, 1, 3], true],
-  ])('commits and elections need both groups: %s (%s) succeeds: %s', (_, reached, decides) => {
-    const cluster = three();
-    cluster.cut(
-      reached,
-      ALL.filter((id) => !reached.includes(id)),
-    );
-    cluster.configure(ALL);
-    cluster.perform(0, write(7));
-    expect(cluster.replies).toHaveLength(decides ? 1 : 0);
-    // The leader steps down, then starts an election.
-    cluster.timeout(0);
-    cluster.now = 400_000;
-    cluster.timeout(0);
-    cluster.stabilize();
-    expect(cluster.state(0).role.kind === 'leader').toBe(decides);
-  });
+  ])(
+    'with %s reachable (%s), whether commits and elections succeed is %s',
+    (_, reached, decides) => {
+      const cluster = three();
+      cluster.cut(
+        reached,
+        ALL.filter((id) => !reached.includes(id)),
+      );
+      cluster.configure(ALL);
+      cluster.perform(0, write(7));
+      expect(cluster.replies).toHaveLength(decides ? 1 : 0);
+      // The leader steps down, then starts an election.
+      cluster.timeout(0);
+      cluster.now = 400_000;
+      cluster.timeout(0);
+      cluster.stabilize();
+      expect(cluster.state(0).role.kind === 'leader').toBe(decides);
+    },
+  );
 
   test('a new leader completes a half-finished membership change', () => {
     const cluster = three();
@@ -105,14 +108,14 @@ test('a new leader that missed the latest membership request does not revert it'
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a re-elected leader applies a membership request that it wrongly considered complete while deposed', () => {
+test('a membership request that a stale leader took for a no-op is applied when it is re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // In replica 0's stale view, these three are already the voters.
+  // The partitioned n0 still thinks that these three are the voters, so it sees nothing to change.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);
@@ -139,8 +142,7 @@ test('dissertation 4.2.2: a leader commits its own removal without counting itse
   cluster.configure([1, 2]);
   for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // Two round trips give n1 the entry that removes the leader n0. It stays uncommitted, because n0 no longer counts
-  // towards the majority.
+  // n1 gets the entry that removes the leader n0, but cannot commit it: n0 itself no longer counts.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');

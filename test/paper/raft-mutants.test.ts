@@ -1,7 +1,4 @@
-/**
- * One schedule for each well-known Raft bug. With the bug injected, the schedule violates a safety property;
- * without it, the schedule is safe.
- */
+/** One schedule per well-known Raft bug, which violates safety only when that bug is injected. */
 import { expect, test } from 'vitest';
 import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';
 import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
@@ -28,8 +25,7 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Figure 8 of the Raft paper. There are 65 old-term entries, more than one message holds, so that they reach a
-  // majority before the new leader's no-op does.
+  // Raft paper, Figure 8. The 65 old-term entries overflow one message, so most arrive before the no-op.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {
@@ -200,8 +196,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return staleIn(cluster, id, 7);
     },
   },
-  // A bug in single-server membership changes, found after the Raft dissertation: of four voters, n0 adds n4 while n1
-  // concurrently removes n0.
+  // A known bug in single-server membership changes: of four voters, n0 adds n4 while n1 removes n0.
   'membership-before-own-term-commit': {
     breaks: 'Leader Completeness',
     options: {

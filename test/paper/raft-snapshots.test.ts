@@ -89,8 +89,7 @@ test('Figure 13 (1) a snapshot from a stale term is rejected with the current te
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
   expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
-  // The reply must be an explicit refusal: if the sender has meanwhile become leader of term 9, the term alone would
-  // not reveal the rejection.
+  // The reply needs `refused`: a sender that has since become leader of term 9 could not tell otherwise.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });
 

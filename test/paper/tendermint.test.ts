@@ -1,7 +1,4 @@
-/**
- * Tests Tendermint's Algorithm 1 ("The latest gossip on BFT consensus") on one of four replicas. Test titles cite its
- * line numbers.
- */
+/** Tests one of four replicas against Algorithm 1 of "The latest gossip on BFT consensus" (Tendermint). */
 import { expect, test } from 'vitest';
 import { operationId } from '../../src/engine/model.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
@@ -264,14 +261,17 @@ test.each([
   ['lists a payment twice', block(1, { requests: [payment(1), payment(1)] })],
   ['names another height', block(1, { height: 2 })],
   ['has another parent', block(1, { parent: 5 })],
-])('23, 49: a block that %s gets a prevote for nil, and is never decided', (_, invalid) => {
-  const one = replica();
-  one.proposal(0, invalid);
-  one.votes('precommit', 0, invalid, [0, 1, 2]);
-  expect([one.cast(), one.state().block.height]).toEqual([['prevote 0 nil'], 0]);
-});
+])(
+  'Algorithm 1, lines 23, 49: a block that %s gets a nil prevote and is never decided',
+  (_, invalid) => {
+    const one = replica();
+    one.proposal(0, invalid);
+    one.votes('precommit', 0, invalid, [0, 1, 2]);
+    expect([one.cast(), one.state().block.height]).toEqual([['prevote 0 nil'], 0]);
+  },
+);
 
-test('49: a block that bears the id of another is not decided in its place', () => {
+test('Algorithm 1, line 49: a block that forges another block’s id is not decided', () => {
   const one = replica();
   one.proposal(0, { ...B, id: A.id });
   one.proposal(0, A);
@@ -279,7 +279,7 @@ test('49: a block that bears the id of another is not decided in its place', () 
   expect(one.state().block).toBe(A);
 });
 
-test('a proposer whose full queue drops its own proposal takes it up at the next heartbeat', () => {
+test('a proposer whose message to itself is dropped prevotes for its proposal at the next heartbeat', () => {
   const one = replica(0);
   one.step({ kind: 'invoke', request: payment(1) }, true);
   expect(one.cast()).toEqual([]);
@@ -287,7 +287,7 @@ test('a proposer whose full queue drops its own proposal takes it up at the next
   expect([one.cast(), one.state().pending]).toEqual([['prevote 0 1'], []]);
 });
 
-test('42: prevotes that come after their round make the block valid, so the next proposal opens the locks', () => {
+test('Algorithm 1, line 42: a block whose prevotes arrive after its round is re-proposed as the valid block', () => {
   const one = replica(2);
   one.votes('prevote', 1, null, [0, 1]);
   one.proposal(0, A);
@@ -300,7 +300,7 @@ test('42: prevotes that come after their round make the block valid, so the next
   });
 });
 
-test('one commit message decides all its blocks, also if the proof of one had come early', () => {
+test('a commit message decides all its blocks, even if one block’s precommits arrived earlier', () => {
   const one = replica();
   const chain = [A];
   for (const height of [2, 3, 4]) chain.push(block(height, { height, parent: chain.at(-1)!.id }));
@@ -316,7 +316,7 @@ test('one commit message decides all its blocks, also if the proof of one had co
   expect(one.state().block).toBe(chain.at(-1));
 });
 
-test('the log does not grow with failed rounds, and keeps the prevotes for the valid block', () => {
+test('the message log stays bounded over failed rounds but retains the valid block’s prevotes', () => {
   const one = replica().lockA();
   const sizes = Array.from({ length: 40 }, (_, index) => {
     for (const kind of ['prevote', 'precommit']) one.votes(kind, index + 1, null, [0, 1, 2]);
@@ -327,14 +327,14 @@ test('the log does not grow with failed rounds, and keeps the prevotes for the v
   expect(one.state().log.filter(({ round }) => round === 0).length).toBeGreaterThanOrEqual(4);
 });
 
-test('one sender cannot fill the log with votes of later rounds or of the next height', () => {
+test('one sender cannot flood the message log with votes for later rounds or the next height', () => {
   const one = replica();
   for (let round = 2; round < 50; round++)
     for (const height of [1, 2]) one.votes('prevote', round, null, [0], { height });
   expect(one.state()).toMatchObject({ round: 0, log: [{ round: 49 }], early: [] });
 });
 
-test('a full mempool refuses new requests, and still takes a retry', () => {
+test('a full mempool refuses new requests but accepts a retry', () => {
   const one = replica();
   for (let client = 0; client <= MEMPOOL_MAX; client++)
     one.step({ kind: 'invoke', request: payment(client) });
@@ -344,7 +344,7 @@ test('a full mempool refuses new requests, and still takes a retry', () => {
   expect(one.state().mempool.size).toBe(MEMPOOL_MAX);
 });
 
-test('a random Byzantine replica sends other proposals and votes for other seeds, and the same for the same', () => {
+test('a Byzantine replica’s random proposals and votes are determined by its seed', () => {
   const sentWith = (seed: number): string => {
     const one = replica(0, [0], seed);
     for (const client of [1, 2]) one.step({ kind: 'invoke', request: payment(client) });

@@ -161,7 +161,7 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   expectTimes(found.payment, payment);
 });
 
-test('a SERIAL payment takes four QUORUM rounds and a read three; LOCAL_SERIAL stays in its city', () => {
+test('a SERIAL payment takes four QUORUM round trips and a read three; LOCAL_SERIAL needs no other city', () => {
   const serial = measured(levels('SERIAL'));
   expectTimes(serial.payment, [100, 120, 100], 0.5);
   expectTimes(serial.check, [75, 90, 75], 0.5);
@@ -194,10 +194,7 @@ const EVERYWHERE: Record<Failure, Times> = {
   'Mumbai and Bengaluru apart': [null, 40, null],
   'Delhi and Bengaluru apart': [30, null, null],
 };
-/**
- * Expected Raft latencies for each failure. 'Mumbai off' is omitted, because either remaining city may then become
- * leader.
- */
+/** Expected latencies per failure. 'Mumbai off' is omitted: either other city may become leader. */
 const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
   'Delhi off': [25, null, 50],
   'Bengaluru off': [30, 60, null],

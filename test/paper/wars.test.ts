@@ -166,8 +166,7 @@ test('the engine matches the WARS model across three datacentres 75 ms apart', (
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Move the reader to the next city once per trial. Each trial samples the read delay for replica 0 first, so
-    // `to === 0` marks a new trial.
+    // Move the reader to the next city once per trial; each trial samples replica 0 first.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);

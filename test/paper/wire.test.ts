@@ -39,7 +39,7 @@ test('Raft: an overloaded host still handles heartbeats and votes, and refuses o
 
 test('Raft: message size grows with its entries or snapshot versions', () => {
   const entry = raft.bytes(append(1)) - raft.bytes(append(0));
-  // An entry holds at least a term and a command.
+  // Over 8 bytes, because an entry holds at least a term and a command.
   expect(entry).toBeGreaterThan(8);
   expect(raft.bytes(append(3))).toBe(raft.bytes(append(0)) + 3 * entry);
   expect(raft.bytes(snapshot([7, 8]))).toBe(raft.bytes(append(2)));
@@ -73,7 +73,7 @@ test('Dynamo: message size grows with its versions or Merkle hashes', () => {
     dynamo.bytes({ kind: 'handoff', versions });
   const empty = sent([]);
   const [one, long, known] = [version('a', []), version('abc', []), version('a', [1, 2])];
-  // A version holds at least a key, value, id and stamp.
+  // Over 32 bytes, because a version holds at least a key, value, id and timestamp.
   expect(sent([one]) - empty).toBeGreaterThan(32);
   expect(sent([long]) - sent([one])).toBe(2);
   expect(sent([known]) - sent([one])).toBe(16);

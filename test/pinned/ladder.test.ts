@@ -1,7 +1,4 @@
-/**
- * Checks that the fixed example runs and histories violate exactly their listed consistency models, and that for
- * each adjacent pair of models some example violates only the stronger.
- */
+/** Checks that the fixed example runs and histories violate exactly their listed consistency models. */
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
 import { CONSISTENCY_MODELS, WEAKER, createSimulation, modelReportOf, modelReportOfRecorded, modelReportOfRun } from '../../src/engine/index.ts';

@@ -1,8 +1,4 @@
-/**
- * Examples for the consistency models: runs of built-in scenarios and minimal imported histories. Each model is
- * both satisfied and violated, and for each edge of the lattice some example violates the stronger model but
- * satisfies the weaker.
- */
+/** Example runs and histories that tell each consistency model apart from the next weaker one. */
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { ConsistencyModel, Intervention, RecordedHistory, Run } from '../../src/engine/index.ts';
 import { ISLAND, check, ms, pay } from '../engine/runs.ts';

@@ -1,7 +1,4 @@
-/**
- * Regression test for the lost writes of busy runs. The expected numbers come from a naive recheck of every write
- * after every step; the incremental measure must find the same writes at the same times.
- */
+/** Checks the incremental lost-write metric against values recorded from a naive full recheck. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';

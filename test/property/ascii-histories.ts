@@ -41,7 +41,6 @@ export function asciiHistory(
   return { id: 'drawn', model, init, events };
 }
 
-/** `asciiHistory` as a template tag. */
 export const drawn =
   (model: RecordedModel, init: unknown) =>
   ({ raw }: TemplateStringsArray) =>

@@ -48,7 +48,7 @@ test('swapping the two version vectors passed to `compare` mirrors its result', 
   });
 });
 
-test('advancing a version vector makes it follow the original and be concurrent with another replica’s advance', () => {
+test('an advanced version vector is later than the original and concurrent with another replica’s advance', () => {
   forAll(vector, fc.nat(3), (from, replica) => {
     const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
     expect(compare(next, from)).toBe('after');

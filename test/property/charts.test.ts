@@ -137,7 +137,7 @@ test('the chart shades a fault’s interval exactly while a fault of that kind i
   });
 });
 
-test('the chart’s shading for a pause ends at a crash, and for clock skew when the offset is restored', () => {
+test('the chart stops shading a pause when the host crashes, and clock skew when the clock is restored', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,

@@ -24,8 +24,7 @@ test.each([
   });
 });
 
-// The checker discards old updates, which can leave a violation's witness incomplete. So use very short histories, or
-// ones without updates.
+// The checker discards old updates that a witness may need, so histories are short or update-free.
 test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
@@ -128,7 +127,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   const told = new CheckerDriver();
   expect(told.run(1, 'update', 0)).toBeUndefined();
   expect(told.run(2, 'update', 0)).toBe('fork');
-  // The register may now hold either branch of the fork; the first read decides which.
+  // Two updates read the same version (a fork). The next read decides which result the register holds.
   expect(told.run(3, 'read', 2)).toBeUndefined();
   expect(told.run(4, 'update', 2)).toBeUndefined();
   expect(told.run(5, 'read', 4)).toBeUndefined();
@@ -146,19 +145,18 @@ test('an operation pending during a violation does not determine the value from 
   expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
   expect(told.run(3, 'read', 2)).toBeUndefined();
-  // The update that was pending throughout may have read either branch of the fork.
+  // Update 11 was pending during the violation, so it may have read either conflicting version.
   expect(told.ok(11, 'update', 1)).toBeUndefined();
   expect(told.run(4, 'read', 11)).toBeUndefined();
   expect(told.run(5, 'read', 2)).toBe('stale');
 });
 
-test('rejects a read of a long-overwritten version after its evidence is discarded', () => {
+test('rejects a read of a version overwritten so long ago that the checker has discarded it', () => {
   const told = new CheckerDriver();
   // Consecutive ids, as a run assigns them to one client.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // After a violation the checker restarts from an unknown value, so it accepts a read of one old version (8), but not
-  // then of another (9).
+  // After a violation the value is unknown, so one old version (8) is accepted, but not a second (9).
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -190,14 +188,14 @@ test.each([
   ['read', true, [1, 2, 3]],
   ['followed', false, [1, 3, 4]],
 ])(
-  'the witness of a fork from a version the checker has discarded includes the operation that %s the other branch',
+  'the witness of a fork from a discarded version includes the operation that %s the first update',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);
     if (read) told.run(2, 'read', 1);
     told.run(4, 'update', 1);
     told.invoke(3, 'update');
-    // At four retained versions the checker discards the oldest two.
+    // The checker now holds four versions, so it discards the oldest two.
     told.run(5, 'read', 4);
     expect(told.ok(3, 'update', 0)).toBe('fork');
     expect(told.last!.operations).toEqual(proof);

@@ -1,7 +1,4 @@
-/**
- * A brute-force linearizability oracle (depth-first search over all orders of every prefix) and a generator of
- * histories to check with it.
- */
+/** A brute-force linearizability oracle, and a generator of histories to check with it. */
 import type { HistoryEvent } from '../../src/engine/history/history.ts';
 
 interface Operation {
@@ -15,7 +12,6 @@ interface Operation {
   seen: number | undefined;
 }
 
-/** Collects the operations of a prefix, dropping failed ones and incomplete reads. */
 function operationsOf(events: readonly HistoryEvent[]): Operation[] {
   const operations = new Map<number, Operation>();
   for (const event of events) {

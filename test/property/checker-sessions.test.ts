@@ -104,8 +104,7 @@ describe('session guarantee violations', () => {
     const blame = driver.read(1, 'wallet', INITIAL);
     expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-writes', client: 1, blame, expected: first, via: second },
-      // Only monotonic writes is violated. Writes-follow-reads holds, because the writer had read only initial
-      // versions.
+      // Writes-follow-reads is not violated, because the writer had read only initial versions.
     ]);
     expect(driver.kinds).toEqual(['monotonic-writes']);
   });
@@ -180,7 +179,7 @@ describe('histories that session guarantees allow', () => {
       driver.update(0, 'wallet', INITIAL);
       const theirs = driver.update(1, 'wallet', INITIAL);
       driver.read(0, 'wallet', theirs);
-      // A higher client number gives a higher version id.
+      // Client 1's version has the higher id, so it counts as older than client 0's own only if `sign < 0`.
       expect(driver.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
       const { undecided } = driver.checker.status(0)['read-your-writes'];
       expect(undecided).toBe(sign === 0 ? 1 : 0);

@@ -48,8 +48,7 @@ describe('bank invariant', () => {
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // The worst violation is the read whose total is furthest off, the first on a tie. A missing account alone does not
-    // rank a read as worse.
+    // `worst` is the first read with the largest error in its total; a missing account does not add to it.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
@@ -85,8 +84,7 @@ describe('bank invariant', () => {
     );
     const off = operationsFrom(...transfers.flat(), ...didRead(2, { a: 50, b: 50, c: 1 }));
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
-    // With only 40 transfers there are already too many combinations to search for the half-applied ones, so `blame` is
-    // empty.
+    // `blame` is empty: even 40 transfers have too many subsets to search for the half-applied ones.
     const few = operationsFrom(...transfers.slice(0, 40).flat(), ...didRead(2, { ...init, c: 1 }));
     expect(judgeBank(init, few)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
   });
@@ -163,7 +161,7 @@ describe('grow-only set invariant', () => {
     expect(judgeSet(seen).first).toMatchObject({ kind: 'lost', at: 2, blame: [1] });
   });
 
-  test('a read that began before an add was acknowledged does not count as reading it', () => {
+  test('an added element is not lost if the only read that lacks it began before the add was acknowledged', () => {
     const operations = operationsFrom([2, 'invoke', 'read'], ...done(1, 'add', 1), [
       2,
       'ok',
@@ -207,7 +205,7 @@ describe('grow-only set invariant', () => {
 });
 
 describe('counter invariant', () => {
-  test('a read lies between the acknowledged adds and the invoked adds', () => {
+  test('a read must lie between the sum of acknowledged adds and the sum of invoked adds', () => {
     const few = operationsFrom(...done(1, 'add', 5), ...didRead(2, 3));
     expect(judgeCounter(0, few)).toMatchObject({
       checked: 1,

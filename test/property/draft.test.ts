@@ -40,7 +40,7 @@ const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraf
 const hashOf = (run: Run, until: number): string => simulated(run, until).traceHash();
 
 test.each(BUILT_IN.map(({ name }) => name))(
-  '%s opens as a valid draft with the same trace hash',
+  'the built-in scenario %s converts to a valid editor draft with the same trace hash',
   (name) => {
     const draft = draftFromRun(runOf({ scenario: name }))!;
     expect(problemsOf(draft)).toEqual([]);
@@ -50,7 +50,7 @@ test.each(BUILT_IN.map(({ name }) => name))(
   },
 );
 
-test('a draft includes its run’s mode, settings and interventions and has the same trace hash', () => {
+test('a draft made from a run keeps its mode, settings and interventions, and so its trace hash', () => {
   const run = runOf({
     mode: 'tunable',
     settings: [{ path: 'services.main.read', value: 'ONE' }],
@@ -144,7 +144,7 @@ test('renaming a bank service updates its customers’ addresses', () => {
 
 test('a rename keeps the draft valid and is reversible', () => {
   for (const scenario of SOUND) {
-    // Of these, rename only the first 12 items of each kind, since the remaining clients and keys are all alike.
+    // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
     const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
     for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
       for (const { id } of scenario[LISTS[what]].slice(0, most)) {
@@ -160,8 +160,7 @@ test('a rename keeps the draft valid and is reversible', () => {
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // Removing a key must be reported as a problem if a transaction definition refers to it. The one in 'migration'
-      // refers to all keys implicitly.
+      // Removing a key is a problem only if a transaction uses it. In 'migration', one uses every key.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);
@@ -228,7 +227,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
     [null, 1],
     [null, 4],
   ]);
-  // If a scenario is not edited, `syncCutSides` must not change the sides that its cuts declare, even inaccurate ones.
+  // Without an edit, `syncCutSides` must leave the declared sides alone, even inaccurate ones.
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 

@@ -1,7 +1,4 @@
-/**
- * Checks Dynamo quorum arithmetic: minimum read/write overlap against all replica subsets, and predicted
- * availability against replicas that have detected a partition.
- */
+/** Checks Dynamo's quorum arithmetic against brute force and against simulated replicas. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { requirement, shortage } from '../../src/engine/protocol/dynamo/levels.ts';

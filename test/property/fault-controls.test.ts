@@ -113,7 +113,7 @@ describe('directed host pairs', () => {
     });
   });
 
-  it('a set of pairs is classified as one, both, from, to or many', () => {
+  it('a set of pairs is classified as one pair, both directions, from a host, to a host or many', () => {
     const name = (host: string): string => host;
     expect(PAIR_SETS.map((pairs) => describeHostPairs(pairs, HOSTS, name).kind)).toEqual([
       'one',
@@ -164,8 +164,7 @@ it('the draggable storm (an area of packet loss) affects exactly the links withi
     const under = fibresUnder(layout, middle, radius);
     for (const { fibre, points } of layout.cables) {
       const nearest = Math.min(...points.map((point) => distance(point, middle)));
-      // `nearest` is measured at sample points. The curve can be closer between two of them, by at most half
-      // their spacing, hence the margin.
+      // Allow a 12 px margin, because the curve can come closer between its sample points.
       if (nearest <= radius) expect(under).toContain(fibre);
       if (nearest > radius + 12) expect(under).not.toContain(fibre);
     }

@@ -5,7 +5,7 @@ import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { operationId } from '../../src/engine/model.ts';
 import type { Operation, Reply } from '../../src/engine/model.ts';
 
-/** By default the client is its own process, at place 0 and replica 0, and waits 1 ms. */
+/** Fills in defaults: the client is its own process, uses place 0 and replica 0, and waits 1 ms. */
 export const invocationOf = (
   given: Pick<OperationInvocation, 'id' | 'client' | 'op' | 'invokedAt'> &
     Partial<OperationInvocation>,
@@ -29,7 +29,7 @@ export function historyOf(numbers: readonly number[], clients = 3): History {
   const take = (below: number): number => (numbers[next++] ?? 0) % below;
   while (next < numbers.length) {
     const client = take(clients);
-    // Sometimes two events share an instant.
+    // Advances by 0 to 2, so that some events share a timestamp.
     now += take(3);
     const id = open[client] ?? null;
     if (id === null) {

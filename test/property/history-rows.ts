@@ -1,4 +1,3 @@
-/** Histories written as rows of events. */
 import type { RecordedEvent } from '../../src/engine/index.ts';
 
 export type Row = readonly [
@@ -12,7 +11,7 @@ export type Row = readonly [
 export const eventsOfRows = (rows: readonly Row[]): RecordedEvent[] =>
   rows.map(([process, type, f, value = null, key = null]) => ({ process, type, f, value, key }));
 
-/** The two rows of an operation that succeeds before any other event. */
+/** The invoke and ok rows of an operation that succeeds with no other event in between. */
 export const done = (process: number, f: string, asked: unknown, answered = asked): Row[] => [
   [process, 'invoke', f, asked],
   [process, 'ok', f, answered],

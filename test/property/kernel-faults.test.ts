@@ -50,8 +50,7 @@ test('a block drops messages on arrival, in one direction only, until it is lift
     ...two([10, 50, 300], [pair('block', 120), pair('unblock', 200)]),
     acts: [sender(1, 10, 50, 300), sender(0, 50)],
   });
-  // The message sent at 10 µs arrives before the block, the one at 50 µs during it. The reverse direction is not
-  // blocked.
+  // The message sent at 10 µs arrives before the block starts; the one sent at 50 µs is dropped.
   expect(lines).toEqual([
     '110 1 gets m10 from 0',
     '110 1 steps deliver',
@@ -75,7 +74,7 @@ test('a hold delays messages without loss and releases them in arrival order', (
   expect(held.filter((line) => line.startsWith('300 1 gets'))).toHaveLength(3);
 });
 
-test('a message that is held and then blocked is dropped on release', () => {
+test('a held message is dropped on release if its direction has been blocked meanwhile', () => {
   const lines = eventLines(two([10], [pair('hold', 5), pair('block', 200), pair('release', 300)]));
   expect(lines).toEqual(['300 m10 dies of block on -1 at -1']);
 });
@@ -188,8 +187,7 @@ test('a slow disk delays only the syncs that start while it is slow', () => {
     ...two([], [set(100, 'disk', 450, 0), set(800, 'disk', 0, 0)]),
     acts: [writer, idle],
   });
-  // The disk is slow from 100 to 800 µs, so the sync begun at 500 ends at 950. The record written at 900 waits for it,
-  // then syncs instantly.
+  // The sync begun at 500 µs is slow and ends at 950. The write at 900 queues behind it but syncs at once.
   expect(lines.filter((line) => line.includes('gets'))).toEqual([
     '110 1 gets r10 from 0',
     '1050 1 gets r500 from 0',
@@ -213,7 +211,7 @@ test('loss and extra latency affect only messages that enter the link after the 
   expect(ends.filter((line) => line.includes('m300'))[0]).toMatch(/m300 dies of loss on 0/);
 });
 
-test('an in-flight message keeps its route and is delayed by a later link that has slowed', () => {
+test('an in-flight message keeps its route and is delayed if a link ahead of it slows down', () => {
   const stage: KernelSetup = {
     sites: 3,
     fibres: [
@@ -246,7 +244,7 @@ test('a storm fault makes a link slow and intermittently down until it expires',
     const window = Math.floor(sentAt / FLAP_WINDOW);
     if (isStormy) died.set(window, [...(died.get(window) ?? []), death ? 'died' : 'lived']);
   }
-  // The storm makes the link flap. Each time window loses either all of its 40 messages (link down) or about 5 %.
+  // The link flaps: in each time window it loses either all messages or only a few.
   const shares = [...died.values()].map(
     (fates) => fates.filter((fate) => fate === 'died').length / fates.length,
   );

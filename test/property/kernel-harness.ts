@@ -145,7 +145,7 @@ export class ScriptedClients implements ClientPort {
 
 export interface KernelSetup {
   readonly seed?: number;
-  /** Default: one for each host. */
+  /** Number of sites. Default: one per host. */
   readonly sites?: number;
   /** Links as [a, b, latency in µs or a delay model, loss]. */
   readonly fibres?: readonly (readonly [number, number, number | Delay, number?])[];

@@ -117,7 +117,7 @@ function logsOf(kernel: Kernel): unknown[] {
   ];
 }
 
-test('the trace hash does not depend on the time steps in which the run is simulated', () => {
+test('the trace hash is the same whether a run is simulated at once or in several increments', () => {
   forAll(60, cases, fc.array(when, { maxLength: 30 }), ({ seed, interventions }, stops) => {
     const sliced = startKernel(setupOf(seed, interventions)).kernel;
     const hashes = stops
@@ -145,7 +145,7 @@ test('an intervention added mid-run has the same effect as one scheduled at the 
   });
 });
 
-test('a clone diverges exactly at its own intervention, which does not affect the original', () => {
+test('an intervention in a clone changes its trace from that time on and leaves the original unaffected', () => {
   const { kernel } = runKernel(30_000, setupOf(3, []));
   const [fork, hash] = [kernel.clone(), kernel.traceHash()];
   fork.intervene(cut(30_001, 0));
@@ -181,7 +181,7 @@ function recordDraws(stage: KernelSetup): Map<string, number> {
 
 test('runs with the same seed get the same random value for each draw key, despite different traffic and faults', () => {
   const quiet: ReplicaScript = (state, input, out) => {
-    // Like `chatter`, but answers each ping with two pongs.
+    // A variant of the `chatter` script that answers each ping twice.
     if (input.kind === 'deliver' && (input.message as ScriptedMessage).kind === 'ping') {
       out.send(input.from, { kind: 'pong' });
       out.send(input.from, { kind: 'pong' });

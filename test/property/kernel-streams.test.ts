@@ -1,4 +1,3 @@
-/** TCP-style retransmission (kernel/streams.ts), between two hosts 1 ms apart. */
 import { expect, test } from 'vitest';
 import { hashIntegers } from '../../src/engine/causality/hash.ts';
 import {
@@ -141,7 +140,7 @@ test('a lost client request is retransmitted and answered', () => {
     interventions: [ask, ...lossy(2000)],
   });
   kernel.runUntil(1_000_000);
-  // Includes 10 µs of client access latency each way.
+  // The reply time includes 10 µs of client access latency each way.
   expect(clients.lines.at(-1)).toBe('205040 0 hears ok  to 7');
 });
 

@@ -132,8 +132,7 @@ test('a crash loses unsynced journal records and the sends that were waiting for
         o.persist(record('b'));
         o.send(1, record('never'));
       },
-      // After the restart, this record takes the journal position of the one lost in the crash. Its sync must not
-      // release the pre-crash message.
+      // This record reuses the lost record's journal position; its sync must not release the pre-crash message.
       4000: (_s, _i, o) => {
         o.persist(record('c'));
         o.send(1, record('again'));
@@ -282,7 +281,7 @@ test('a timer fires once at its latest deadline, and never if cancelled', () => 
       } else at(Object.fromEntries(plan))(state, input, out);
     };
     startKernel({ acts: [act] }).kernel.runUntil(2000);
-    // Reference model. Scripts that change a timer exactly at its deadline are ambiguous and skipped.
+    // Computes the expected firings. A script that changes a timer exactly at its deadline is skipped.
     const expected: string[] = [];
     let ambiguous = false;
     for (const timer of ['election', 'beat', 'once/1']) {
@@ -323,7 +322,7 @@ test('timeouts are drawn across [min, max], independently per firing and per rep
   for (const list of waits) {
     expect(Math.min(...list)).toBeGreaterThanOrEqual(150);
     expect(Math.max(...list)).toBeLessThanOrEqual(300);
-    // About 890 draws over 151 values hit nearly all of them.
+    // About 890 random draws should hit nearly all 151 possible values.
     expect(new Set(list).size).toBeGreaterThan(140);
   }
   expect(waits[0]).not.toEqual(waits[1]);

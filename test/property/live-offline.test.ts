@@ -1,7 +1,4 @@
-/**
- * The online (event by event) and offline (search) linearizability checkers are independent implementations. They
- * must flag the same first event.
- */
+/** Checks that the independent online and offline linearizability checkers flag the same first event. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { outage, partition, SECOND, simulationOf } from '../engine/runs.ts';

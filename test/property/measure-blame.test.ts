@@ -66,7 +66,7 @@ test('without clock skew or an injected bug, no violation is attributed to eithe
   expect(violations).toBeGreaterThan(RUNS);
 }, 600_000);
 
-/** An AP run with `n` copies and no read repair, in which `host` is down for as long as hints are kept. */
+/** An AP run with `n` replicas and no read repair, in which `host` is down for the whole 3 s hint window. */
 function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
     { path: 'services.main.dynamo.n', value: n },

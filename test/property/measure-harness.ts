@@ -1,7 +1,4 @@
-/**
- * Harness for testing the engine's metrics: three last-writer-wins replicas in a row, one client each, with every
- * message delivered or dropped by the test. Covers cases that full runs rarely reach.
- */
+/** Metrics test harness: three last-writer-wins replicas whose messages the test delivers or drops. */
 import { wallet } from '../../src/engine/datatypes/wallet/record.ts';
 import { History } from '../../src/engine/history/recorder.ts';
 import type { LossReason, Flight, ReplicaView, Slot } from '../../src/engine/kernel/ports.ts';

@@ -14,7 +14,7 @@ import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Intervention, Mode } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
 
-test('incremental quantiles match a sorted array, also in an independent clone', () => {
+test('incremental quantiles match those of a sorted array, even after cloning', () => {
   const numbers = fc.array(fc.nat(5000), { maxLength: 1500, size: 'max' });
   forAll(50, numbers, numbers, (first, second) => {
     const list = new ExactQuantiles();
@@ -75,7 +75,7 @@ function watched(mode: Mode): {
   const run = runOf({ scenario: 'mumbai-island-cut', mode, seed: 9, interventions: CRASH });
   simulation = createSimulation(run, {
     observers: (replicas) => {
-      // The callback can run before `simulation` is assigned; nothing is cut at time 0.
+      // This callback can run at time 0, before `simulation` is assigned; no link is cut then.
       witness = new Witness(replicas, () => simulation?.cuts.some((where) => where >= 0) ?? false);
       return [witness];
     },
@@ -218,7 +218,7 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('samples stay bounded in number and evenly spaced, also in an independent clone', () => {
+test('metric samples stay bounded in number and evenly spaced, even after cloning', () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
   forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
     const sampler = new Sampler();

@@ -135,8 +135,7 @@ test('total, sticky and majority availability each count only their qualifying r
   const harness = new MeasureHarness();
   harness.pay(0);
   harness.cut(0);
-  // This request is received by a live replica that can reach only itself, 1 of 3, so it does not count for
-  // majority availability.
+  // This request's replica can reach only itself, so it does not count for majority availability.
   harness.pay(0);
   // The replica is live but never receives the request, so no system could have replied.
   const lost = harness.invoke(1, { f: 'read', key: 'wallet' });
@@ -170,7 +169,7 @@ test('a cloned measurer and its original evolve independently', () => {
   });
 });
 
-test('an empty history has the verdict ok and no availability', () => {
+test('an empty history counts as linearizable, and its availability is null', () => {
   expect(new History().records).toEqual([]);
   const measures = new MeasureHarness().measures();
   expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, agree: true, convergedAt: null });

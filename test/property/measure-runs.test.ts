@@ -118,10 +118,7 @@ test('reading the metrics mid-run or continuing from a clone does not change the
   });
 });
 
-/**
- * Returns the ancestors of `version`: the version that each update read and, with `sessions`, the versions that
- * its client had written or read before.
- */
+/** The versions that `version` derives from. With `sessions`, also those that its client saw earlier. */
 function ancestors(
   version: number,
   records: readonly OperationRecord[],
@@ -165,8 +162,7 @@ test('after a heal, every acknowledged payment is in the wallet’s ancestry or 
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // An acknowledged payment that is not an ancestor of the final version must be listed as lost; one that the
-        // final balance includes must not be.
+        // A payment that is not an ancestor of the final version must be listed as lost; an applied one must not.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

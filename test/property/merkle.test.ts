@@ -21,10 +21,7 @@ const entries: fc.Arbitrary<MerkleEntry[]> = fc.uniqueArray(
   { selector: ({ key }) => key, maxLength: 40 },
 );
 
-/**
- * Two replicas alternately exchange nodes from the root down. Returns the differing leaves and the number of nodes
- * sent.
- */
+/** Compares two Merkle trees from the root down. Returns the differing leaves and the count of nodes sent. */
 function exchange(a: readonly MerkleEntry[], b: readonly MerkleEntry[]) {
   const trees = [merkleTree(a), merkleTree(b)] as const;
   let nodes = rootOf(trees[0]);

@@ -26,7 +26,7 @@ test('lazily computed routes equal eagerly planned ones', () => {
     return [...seen, simulation.traceHash()];
   };
   for (const run of RUNS) {
-    // Recording draws forces every route to be planned eagerly.
+    // A `recorder` of random draws forces every route to be planned eagerly.
     expect(flown(run, {})).toEqual(flown(run, { recorder: () => undefined }));
   }
 });

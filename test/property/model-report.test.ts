@@ -66,7 +66,7 @@ test('on random histories, satisfying a model implies satisfying all weaker ones
     for (const { verdict, proof } of Object.values(rungs)) {
       expect([verdict, proof !== null]).toEqual([verdict, verdict === 'violated']);
     }
-    // The report derives weaker models' verdicts from stronger ones, so verify each by checking that model directly.
+    // The report infers weaker models' verdicts from stronger ones, so check each model directly too.
     const models = new WeakModels(transactionsOfRecords(records));
     for (const model of WEAK_MODELS) {
       expect([model, models.judge(model).verdict]).toEqual([model, verdicts[model]]);
@@ -79,7 +79,6 @@ test('on random histories, satisfying a model implies satisfying all weaker ones
       }
     }
   });
-  // `apart` holds the pairs of models for which some history violated only the stronger. Some pairs are too rare to
-  // expect here (see test/pinned/ladder.ts).
+  // `apart` holds the model pairs for which some history violated only the stronger; rare pairs may be missing.
   expect(apart.size).toBeGreaterThan(10);
 });

@@ -166,7 +166,7 @@ test('with no route left, a message follows the original route and is dropped at
   expect(fates(line([1_000_000], [cut(50, 1)]))).toEqual({ m1000000: '1001500 cut on 1 at 500' });
   const both = line([1_000_000], [cut(50, 1), cut(60, 0)]);
   expect(fates(both)).toEqual({ m1000000: '1000500 cut on 0 at 500' });
-  // A message in flight also keeps its route and is dropped at the cut if rerouting finds no path.
+  // If rerouting finds no path, a message in flight keeps its route and is dropped at the cut.
   expect(fates(detour([100], [cut(50_000, 1), cut(50_000, 2)]))).toEqual({
     m100: '300600 cut on 1 at 500',
   });
@@ -196,7 +196,7 @@ test('each link drops messages at its loss rate, at uniformly random positions',
   const lost = (fibre: number): Flight[] =>
     watcher.flights.filter(({ death }) => death?.why === 'loss' && death.fibre === fibre);
   const [first, second] = [lost(0), lost(1)];
-  // Link 0 should drop 2000 * 0.2 messages, within five standard deviations of 18; link 1 drops 0.2 of the rest.
+  // Each link drops 20 % of the messages that reach it, within five standard deviations.
   expect(Math.abs(first.length - 400)).toBeLessThan(90);
   expect(Math.abs(second.length - (2000 - first.length) * 0.2)).toBeLessThan(85);
   const mean = first.reduce((sum, { death }) => sum + death!.where, 0) / first.length;

@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'session checks use only timestamps known at the time of a read: a write timestamped %s the read gives %s',
+  'session checks ignore timestamps learned after a read: a write timestamped %s the read gives %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -100,7 +100,7 @@ test('operationAt returns an operation’s state as of an earlier event', () => 
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the dedupe table retains each client’s 16 highest ids, with the first version of each', () => {
+test('the deduplication table keeps the first-added version for each client’s 16 highest operation ids', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
   forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {

@@ -123,7 +123,7 @@ test.each([
 });
 
 test.each(BUILT_IN_SYSTEMS)(
-  'the case study $scenario.name has no unused text entry',
+  'every text entry of the case study $scenario.name is used',
   async (record) => {
     const text = { en: await loadText(record.scenario.name, 'en') };
     const opened = openText(systemText({ ...record, text }));
@@ -131,7 +131,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('a run of a scenario variant with its own timeline can be reverted to the base scenario, even after sharing by link', () => {
+test('a scenario variant’s run can be reverted to the base scenario, even after sharing by link', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

@@ -16,10 +16,7 @@ const act = (name: string, fields: Record<string, number>): Change => ({
   fields,
 });
 
-/**
- * Random postings (debits and credits) to an account. Each one marked `undone` is followed by an undo operation
- * that targets it.
- */
+/** Random debits and credits. Each one marked `undone` is followed by an operation that undoes it. */
 const postingPlans = fc.array(
   fc.record({
     name: fc.constantFrom('take', 'give', 'hold-to-take'),

@@ -1,7 +1,4 @@
-/**
- * Oracle and timing baseline for the offline checkers: plain Wing & Gong search with Lowe's memoization. It shares
- * no code with the checkers. Its models are executable, so they also generate random histories.
- */
+/** Independent reference linearizability checker: Wing & Gong search with Lowe's memoization. */
 import type { RecordedEvent, RecordedModel } from '../../src/engine/index.ts';
 
 /** A model's result and next state. Null means that the operation is refused, with no change. */

@@ -36,8 +36,7 @@ test('accepts a correct bank history and detects an injected wrong total', () =>
       return;
     }
     expect(verdictsOf(found)).toEqual(['ok']);
-    // The checker infers the initial balances from the first read, so a wrong read is detectable only after a correct
-    // one.
+    // The checker infers initial balances from the first read, so a wrong read needs a correct one before it.
     if (!events.some(({ type, f }) => type === 'ok' && f === 'read')) return;
     seen++;
     const balances = init as Readonly<Record<string, number>>;

@@ -14,10 +14,7 @@ const ahead = fc.oneof(
   fc.integer({ min: 2 ** 33 - 2, max: 2 ** 33 + 2 }),
   fc.integer({ min: 0, max: FAR }),
 );
-/**
- * A script of queue operations: null means pop, and a number means push an event that long after the last popped
- * one.
- */
+/** Queue operations: null pops; a number pushes an event that long after the last popped one. */
 const script = fc.array(fc.option(ahead, { freq: 2 }), { maxLength: 400 });
 
 function popNext(queue: EventQueue): { time: number; value: number } {
@@ -79,8 +76,7 @@ test('ties stay in insertion order over millions of events, as in a reference he
   );
   let random = 1;
   let [now, value, wrong] = [0, 0, 0];
-  // Push three times as many events as the queue's 2^20 sequence numbers, so that they run out. About 50 are
-  // pending at a time, many with equal times.
+  // Push enough events to exhaust the queue's 2^20 sequence numbers three times, many with equal times.
   for (; value < 3 * 2 ** 20; value++) {
     random = (Math.imul(random, 1664525) + 1013904223) >>> 0;
     const time = now + (random >>> 28);

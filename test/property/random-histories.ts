@@ -43,7 +43,6 @@ const ASKS: Readonly<Record<PlainModel, Asks>> = {
   counter: (take) => (take(2) ? ['read', null] : ['add', 1 + take(3)]),
 };
 
-/** Draws a transaction whose written values are unique. */
 function steps(take: Take, fresh: number, writes: string): [string, unknown] {
   const step = (i: number): unknown => {
     const key = 'xy'[take(2)]!;
@@ -142,7 +141,7 @@ export function recordedFrom(
       put('fail', operation.f, operation.asked);
     } else {
       takeEffect(operation);
-      // A wrong result may also report a refused operation as ok.
+      // With a chance of `lies` percent, report a refused operation as ok.
       const refused = operation.done!.refused && take(100) >= lies;
       put(refused ? 'fail' : 'ok', operation.f, refused ? operation.asked : answer(operation));
     }

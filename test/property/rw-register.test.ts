@@ -27,10 +27,7 @@ function after({ type, steps }: RecordedTransaction, state: State): State | null
   return own;
 }
 
-/**
- * True if a valid order exists. With `isSnapshot`, a transaction may read an earlier state provided that no key it
- * writes has changed since.
- */
+/** True if a valid order exists. `isSnapshot` allows snapshot reads unless there is a write-write conflict. */
 function hasOrder(
   left: readonly RecordedTransaction[],
   isFirst: (a: RecordedTransaction, b: RecordedTransaction) => boolean,
@@ -99,8 +96,7 @@ test('the specialized search agrees with the general one on highly concurrent hi
     const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
     const { call, end } = ends[which % ends.length]!;
     const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-    // Add a value that is written twice and then read. Its writer is ambiguous, which forces the checker to use
-    // the general search.
+    // Write one value twice, then read it. The ambiguous writer forces the checker to use its general search.
     const twice = ['w', 'w', 'r'].flatMap((f) =>
       (['invoke', 'ok'] as const).map((type): RecordedEvent => {
         return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };

@@ -42,7 +42,7 @@ test.each(CASES)('%s: the verdict and first violating event match the oracle', (
 });
 
 test.each(CASES.slice(0, 2))(
-  '%s with 20 clients is checked in under 100 steps',
+  'a %s history with 20 clients is checked in under 100 search steps',
   (_, model, asks) => {
     const ns = Array.from({ length: 20_000 }, (__, i) => Math.imul(i + 1, 0x9e3779b1) >>> 12);
     const shape = { processes: 20, operations: 1000, lies: 0, asks };
@@ -54,7 +54,7 @@ test.each(CASES.slice(0, 2))(
   },
 );
 
-test('under any step budget, the checker’s result is either correct or unknown', () => {
+test('under any limit on search steps, the checker’s result is either correct or unknown', () => {
   const seen = { exact: 0, unnamed: 0 };
   const plainModel = fc.constantFrom(...MODELS.filter((model) => !isTransactional(model)));
   forAll(RUNS, numbers, plainModel, fc.integer({ min: 1, max: 60 }), (ns, model, maxSteps) => {

@@ -1,7 +1,4 @@
-/**
- * Compares the offline checker with an independent brute-force search on short random histories of every model:
- * the verdict on every prefix, and the witness of each violation.
- */
+/** Compares the offline checker's verdicts and witnesses with brute force on short random histories. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { operationsUntil, objectsOf } from '../../src/engine/checker/search/objects.ts';
@@ -115,8 +112,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
-        // The witness must be minimal: without any one member, and the operations that may have read from it, the rest
-        // is linearizable.
+        // Minimality: removing any one operation, and those that may have read from it, leaves it linearizable.
         const rest = part.without([member]);
         expect(rest.members).not.toContain(member);
         expect(isExplained(alone(history, rest.operations))).toBe(true);

@@ -213,7 +213,7 @@ describe('a share link', () => {
     }
   });
 
-  test('to a built-in scenario fits 240 characters with 5 interventions and 2,000 with 20', () => {
+  test('to a built-in scenario is at most 240 characters with 5 interventions, and 2,000 with 20', () => {
     expect(encoded(busy(5)).length).toBeLessThanOrEqual(240);
     expect(encoded(busy(20)).length).toBeLessThanOrEqual(2000);
     const worst = fc.sample(fc.array(intervention, { minLength: 20, maxLength: 20 }), {
@@ -285,14 +285,13 @@ describe('links from earlier releases', () => {
     const recorded = JSON.parse(
       readFileSync(new URL(name.replace('.link', '.json'), folder), 'utf8'),
     ) as LinkContent;
-    // Fields that the link's version did not have yet get their defaults.
     expect(decodeLink(fragment)).toEqual({ ok: true, value: { ...LINK_DEFAULTS, ...recorded } });
   });
 });
 
 describe('decoding a corrupt link never throws', () => {
   const wrap = (json: string): string => `1.${toBase64Url(deflateSync(Buffer.from(json)))}`;
-  /** Builds a link with raw JSON for `part`, whose main run has a single read. */
+  /** Builds a link whose `part` field is the raw `json` and whose main run has a single read. */
   const other = (part: 'branches' | 'compare', json: string): string =>
     wrap(`[0,1,0,1,[5,1,0,0],0,1,0,0,${part === 'compare' ? `0,${json}` : json}]`);
   const COMPARED_SETTING = 'compare.0.services.main.red';

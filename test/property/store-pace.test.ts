@@ -37,7 +37,7 @@ function play(
   return { pace, playhead };
 }
 
-test('the Mumbai scenario’s slow-motion factor is 1/25, so a median network hop takes half a second on screen', () => {
+test('the Mumbai scenario’s slow-motion factor is 1/25', () => {
   expect(slowMotionFactor(mumbai)).toBe(1 / 25);
 });
 
@@ -50,7 +50,7 @@ test('while a user’s operation is in flight, playback runs at 1/25 from the fi
   expect(pace.speed.because).toBe('hand');
 });
 
-test('with background traffic, a long wait between services plays in real time', () => {
+test('with background traffic, a user’s long wait for a reply plays in real time, not in slow motion', () => {
   const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);

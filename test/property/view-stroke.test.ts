@@ -98,7 +98,7 @@ test('positions along a link’s curve are evenly spaced by arc length', () => {
   forAll(anyCable, fc.nat(999), ([, cable], where) => {
     const here = pointOnCable(cable, where);
     const next = pointOnCable(cable, where + 1);
-    // One step is a thousandth of the length, within the error of the polyline sampling.
+    // Adjacent positions are a thousandth of the link's length apart, within 10 % sampling error.
     expect(distance(here, next)).toBeGreaterThan(0.0009 * cable.length);
     expect(distance(here, next)).toBeLessThan(0.0011 * cable.length);
     expect(nearestPlace(cable, here).where).toBeCloseTo(where, 3);

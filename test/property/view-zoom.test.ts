@@ -195,10 +195,7 @@ describe('a drag that cuts cables', () => {
     });
   });
 
-  /**
-   * Use distinct, non-collinear corners: whether a line that doubles back crosses itself depends on rounding, and
-   * no user draws one exactly.
-   */
+  /** Avoid repeated or collinear corners: the crossings of a line that doubles back depend on rounding. */
   const crooked = fc
     .uniqueArray(fc.tuple(fc.nat(199), fc.nat(199)), {
       minLength: 2,
@@ -318,7 +315,7 @@ describe('partition labels', () => {
     });
   });
 
-  test('come to rest inside the viewport without overlapping', () => {
+  test('end up inside the viewport without overlapping once the view stops moving', () => {
     const button = { x: 280, y: 500, width: 100, height: 44 };
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);

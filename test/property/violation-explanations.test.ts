@@ -183,7 +183,7 @@ test('an explanation lists the operation that revealed the violation first', () 
   expect(stale.operations[0]).toBe(stale.violation.blame);
   const nobody = after(2, 'B r x 77');
   expect([nobody.operations, nobody.contradiction]).toEqual([nobody.violation.operations, null]);
-  // A payment is declined based on a stale balance.
+  // Make the second update a payment that was declined because it read a stale balance.
   const { records } = imported(litmus('A u x 0 1\nB u x 0 2'))!;
   const declined = records.map((one, at) =>
     at === 1 ? { ...one, outcome: 'declined' as const } : one,
@@ -205,7 +205,7 @@ test('of several cycles, the one through the given operation is chosen', () => {
   // Operation 9 is in no cycle: fall back to the cycle with the stale read.
   expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
   expect(contradictionOf([past, old], 0)).toBeNull();
-  // An operation that only has an edge into a cycle gets the same fallback.
+  // Operation 7 only leads into a cycle, so it is treated like operation 9, which is in none.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
   // If the cycle has two consecutive overwrite edges, the explanation starts from the first.
   const older = step(2, 0, 'overwrite');

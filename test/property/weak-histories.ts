@@ -1,7 +1,4 @@
-/**
- * Generates small histories of a store with late, reordered or lost replication and non-sticky clients. Most
- * satisfy some consistency models and violate others.
- */
+/** Generates small histories with late, reordered or lost replication and non-sticky clients. */
 import { History } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { INITIAL, operationId } from '../../src/engine/model.ts';

@@ -49,7 +49,7 @@ function transactionsFrom(drawn: readonly Draw[], single: boolean): WeakModelTra
     certain,
     plan: accesses.flatMap(({ f, key, pick }) => {
       const name = key === 0 ? 'x' : 'y';
-      // Transaction kinds: 0 is a read, 1 a write, and 2 an update, which reads and writes.
+      // `f` is 0 for a read, 1 for a write, and 2 for an update, which does both.
       const kinds =
         f === 2 ? (['read', 'write'] as const) : ([f === 0 ? 'read' : 'write'] as const);
       return kinds.map((kind) => {
@@ -97,10 +97,7 @@ describe.each([
 });
 
 describe('a sequential consistency violation with no single cycle', () => {
-  /**
-   * Sessions with no valid order if x is written as `x` before `3 - x`: both writes of `key` would then precede two
-   * reads that disagree on it. The test rules out both orders of x's writes.
-   */
+  /** Sessions that are not sequentially consistent if the value `x` is written before the value `3 - x`. */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,
     `w ${key} 2, w ${key}-two 1`,
@@ -130,7 +127,7 @@ describe('a sequential consistency violation with no single cycle', () => {
     expect(proof!.blame).toBe(transactions.length - 1);
   });
 
-  test('gets an unminimized proof when minimizing would take too long', () => {
+  test('is reported with a non-minimal proof if minimizing would take too long', () => {
     const noise = Array.from({ length: 21 }, (_, i): WeakModelTransaction => {
       const access = { f: 'write', key: i < 3 ? 'x-go' : 'noise', value: 100 + i } as const;
       return { session: 100 + (i % 3), certain: true, accesses: [access] };
@@ -163,7 +160,7 @@ test('a read of a value written twice, or of a written null, gives the verdict u
   }
 });
 
-test('thousands of sessions on one key give unknown instead of exhausting memory', () => {
+test('thousands of sessions on one key give the verdict unknown instead of exhausting memory', () => {
   const sessions = Array.from({ length: 6000 }, (_, session): WeakModelTransaction => {
     return { session, certain: true, accesses: [{ f: 'write', key: 'x', value: session + 1 }] };
   });

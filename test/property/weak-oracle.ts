@@ -1,7 +1,4 @@
-/**
- * Brute-force definitions of the weak models: tries every order of the transactions, for every subset of those
- * with unknown outcome. Deliberately simple and slow.
- */
+/** Brute-force weak-model checks: tries every transaction order and every choice of unknown outcomes. */
 import type { WeakModel } from '../../src/engine/checker/weak/models.ts';
 import type { Held, WeakModelTransaction } from '../../src/engine/checker/weak/transactions.ts';
 
@@ -59,7 +56,7 @@ function explained(
   const wr: Order = (a, b) => readsOf(b).some(([, from]) => from === a);
   const co = closure(there, (a, b) => so(a, b) || wr(a, b));
   const isWriter = (i: number): boolean => all[i]!.accesses.some(({ f }) => f === 'write');
-  /** True if some order of `nodes` respects `before` and gives each `judged` read the latest write. */
+  /** True if, in some order that respects `before`, every `judged` transaction reads the latest writes. */
   const latest = (nodes: readonly number[], before: Order, judged: (i: number) => boolean) =>
     someOrder(nodes, before, (i, earlier) =>
       readsOf(i).every(([key, from]) => {

@@ -141,7 +141,7 @@ test('gaps, read share, keys and amounts follow the workload settings', () => {
   expect(new Set(records.map(({ op }) => op.key)).size).toBe(2);
 });
 
-// The 450 ms reply arrives while the next operation is already open.
+// The reply after 450 ms is so late that the client has already begun its next operation.
 test.each([260_000, 450_000])(
   'a reply after %i us misses the deadline, so the outcome is unknown',
   (after) => {

@@ -194,7 +194,6 @@ describe.each(VIEWPORTS)('$language at $width x $height', ({ width, height, name
   });
 });
 
-/** Point-in-area test by the even-odd rule. */
 const covers = (rings: readonly (readonly Point[])[], p: Point): boolean =>
   rings.filter((ring) => insidePolygon(p, ring)).length % 2 === 1;
 
@@ -275,8 +274,7 @@ test.each([
             .flatMap((sign) => [layout.nodes[sign.host]!, centreOf(sign.rect)])
             .map((point) => distanceToRect(point, rect)),
         );
-      // A partition side's label must be nearer to its own side than to the other, give or take the spacing of its
-      // candidate positions.
+      // A label must be nearer to its own side of the partition than to the other, within a small tolerance.
       const onItsSide = reach(true) <= reach(false) + (alone ? 0.5 * layout.unit : 0);
       expect([chip.group, onItsSide]).toEqual([chip.group, true]);
     }
@@ -317,7 +315,7 @@ test.each(
   }
 });
 
-/** Font widths to test, relative to Noto Sans or Arial (1), through DejaVu Sans, up to monospace (1.28). */
+/** Font widths relative to Noto Sans (1); 1.28 is a monospace font. */
 describe.each([1, 1.1, 1.2, 1.28])('in a font %f times as wide', (times) => {
   beforeAll(() => void fitTo((text) => times * textWidth(text, 100)));
   afterAll(() => void fitTo(() => 0));

@@ -1,7 +1,4 @@
-/**
- * Tests the cost of encoding and decoding a link whose runs share one long scenario. Counts calls, since timings
- * vary by machine.
- */
+/** Tests the cost of links whose runs share a long scenario. Counts calls, since timings vary by machine. */
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
@@ -18,7 +15,7 @@ vi.mock('valibot', async (original) => {
 
 const TIMELINE_LENGTH = 3000;
 
-/** Encodes a link with a long timeline. `others` adds the maximum of branches and compared runs. */
+/** Encodes a link with a long timeline. `others` adds as many branches and compared runs as allowed. */
 function longLink(name: string, others: boolean): string {
   const scenario: Scenario = {
     ...mumbai,
@@ -88,7 +85,7 @@ test('re-encoding a link and listing its branches serialize each scenario object
   const compare = link.compare.map((other) => structuredClone(other));
   const again = { ...link, ...held, compare };
   let times = 0;
-  // One extra serialization is the link text itself.
+  // The count includes one serialization for the link text itself.
   const texts = countSerializations(() => ({ times } = countValidations(() => encodeLink(again))));
   expect(times).toBe(0);
   expect(texts).toBeLessThanOrEqual(1 + COMPARED_MAX + 1);

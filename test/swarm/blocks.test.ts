@@ -24,7 +24,7 @@ test.each([
   ['bft', PROVE ? 10_000 : 25],
   ['longest-chain', PROVE ? 2000 : 15],
 ] as const)(
-  'random runs in mode %s violate no property, in %i seeds',
+  'random runs in mode %s violate no property for %i seeds',
   { timeout: 900_000 },
   (mode, count) => {
     const failures = seeds(count).flatMap((seed) => {
@@ -82,7 +82,7 @@ test('detects double voting by a replica that forgets its votes in a crash', () 
   );
 });
 
-test('most BFT runs draw random equivocation, and some the fixed one', () => {
+test('most random BFT runs use the `random` equivocation strategy, and some use `split`', () => {
   const drawn = seeds(40).map(
     (seed) => drawRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
   );

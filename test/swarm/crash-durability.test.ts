@@ -1,8 +1,4 @@
-/**
- * Crashes one, several or all hosts at random times, losing everything not on disk. Raft must retain every
- * acknowledged write and never vote twice in a term. Dynamo retains them with a `batch` commit log; with
- * `periodic` it loses some and must report each with its cause.
- */
+/** Checks which acknowledged writes and votes survive random crashes, which lose everything not on disk. */
 import { expect, test, vi } from 'vitest';
 import { outage, SECOND, simulated } from '../engine/runs.ts';
 import type {
@@ -145,10 +141,7 @@ test('Raft: crashes lose no acknowledged write, and no replica votes twice in a 
   expect(votes).toBeGreaterThan(RUNS * 20);
 });
 
-/**
- * Returns acknowledged writes newer than any version that a replica holds for their key. Computed from replica
- * state, independently of the measures.
- */
+/** Returns acknowledged writes newer than any replica's version of their key, without using the metrics. */
 function missing(simulation: Simulation): number[] {
   return KEYS.flatMap((key) => {
     const held = simulation.replicas.map(({ slot }) => simulation.held(slot, key)!.id);

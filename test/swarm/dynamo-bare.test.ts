@@ -1,7 +1,4 @@
-/**
- * Random partitions, loss, crashes and writes on Dynamo replicas driven directly, without the simulation kernel.
- * After healing, all replicas must agree and no hints may remain. A failing seed replays exactly.
- */
+/** After random faults heal, Dynamo replicas must agree and hold no hints. Runs without the kernel. */
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
 import { INITIAL } from '../../src/engine/model.ts';
@@ -88,8 +85,7 @@ const NONE = { differing: [], hints: 0 };
 test.each([
   { means: 'anti-entropy and hints', given: {}, crashes: true },
   { means: 'anti-entropy alone', given: { hintedHandoff: false }, crashes: true },
-  // No crashes in this case: a crashed coordinator forgets which writes still need hints, so hints alone would not
-  // converge.
+  // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
   { means: 'hints alone', given: { antiEntropyInterval: 0 }, crashes: false },
 ])('replicas converge on the newest write after healing, using $means', ({ given, crashes }) => {
   for (const seed of SEEDS) {

@@ -1,7 +1,4 @@
-/**
- * A random Dynamo run on the Mumbai topology. The seed picks consistency levels, read repair, disks, loss, cuts
- * and crashes. At REPAIRED_AT all faults heal and clients stop, leaving time to converge.
- */
+/** A random Dynamo run. At REPAIRED_AT all faults heal and clients stop, leaving time to converge. */
 import { SECOND, simulated } from '../engine/runs.ts';
 import { mix32 } from '../../src/engine/causality/hash.ts';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';

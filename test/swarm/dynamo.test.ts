@@ -1,7 +1,4 @@
-/**
- * Dynamo under random cuts, loss and crashes on the real kernel: replicas converge after healing, and sticky clients
- * get monotonic reads.
- */
+/** Checks Dynamo's convergence and session guarantees under random cuts, loss and crashes. */
 import { expect, test, vi } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
@@ -21,12 +18,10 @@ test.each<{ means: string; knobs: Knobs }>([
   { means: 'hints and anti-entropy', knobs: { dynamo: {}, crashes: true } },
   {
     means: 'anti-entropy alone',
-    // Anti-entropy syncs with one peer per round and a lost message wastes the round, so it needs four rounds a
-    // second to converge in time.
+    // Each round syncs one peer and may be lost, so converging in time needs four rounds a second.
     knobs: { dynamo: { hintedHandoff: false, antiEntropyInterval: 250_000 }, crashes: true },
   },
-  // No crashes in this case: a crashed coordinator forgets which writes still need hints, so hints alone would not
-  // converge.
+  // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
   { means: 'hints alone', knobs: { dynamo: { antiEntropyInterval: 0 }, crashes: false } },
 ])(`replicas converge using $means in ${SEEDS} random runs with faults`, ({ knobs }) => {
   const seen = { ok: 0, failed: 0, unknown: 0, lost: 0 };

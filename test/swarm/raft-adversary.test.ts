@@ -1,4 +1,3 @@
-/** Raft against an adversary that controls message delivery, timers and crashes. */
 import { expect, test, vi } from 'vitest';
 import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';
 import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
@@ -31,8 +30,7 @@ test(`Raft’s five safety invariants and linearizability hold under ${SEEDS} ad
   expect(seen.truncated).toBeGreaterThan(SEEDS);
 });
 
-// Bugs that this random adversary cannot trigger, because they need a long log, real clocks or exactly timed
-// partitions. test/paper/raft-mutants.test.ts scripts them.
+// Bugs too timing-specific for this random adversary; test/paper/raft-mutants.test.ts covers them.
 const SCRIPTED: readonly RaftBug[] = [
   'commit-old-term-by-counting',
   'lease-with-drifting-clock',

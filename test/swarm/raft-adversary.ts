@@ -1,8 +1,4 @@
-/**
- * An asynchronous adversary for Raft: any message may be delivered next, twice or never, any timer may fire, disks
- * lag and replicas crash. Raft must stay safe throughout; only liveness depends on timing. Clients record a
- * history as in a normal run.
- */
+/** A random scheduler that reorders, duplicates and drops Raft's messages, fires timers and crashes replicas. */
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import type { Violation } from '../../src/engine/checker/verdict.ts';
 import { History } from '../../src/engine/history/recorder.ts';
@@ -12,7 +8,7 @@ import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
 import { invocationOf } from '../property/history-records.ts';
 
-/** Seeded PRNG (mulberry32). The result returns an integer in [0, below). */
+/** Returns a seeded PRNG (mulberry32) that gives integers in [0, below). */
 export function dice(seed: number): (below: number) => number {
   let state = seed >>> 0;
   return (below) => {
@@ -128,8 +124,7 @@ class Adversary {
     const { from, to, message } = inFlight[at]!;
     const luck = this.roll(100);
     const { loss, duplicates } = this.rates;
-    // Never duplicate a forwarded request: a refusal of it counts as a definite failure, yet the duplicate could
-    // still be applied.
+    // Never duplicate a forwarded request: one copy could be reported as failed while the other is applied.
     const again = luck < duplicates && message.kind !== 'forward';
     if (!again) inFlight.splice(at, 1);
     const apart = this.partitioned.includes(from) !== this.partitioned.includes(to);
@@ -137,10 +132,7 @@ class Adversary {
       this.cluster.inject(from, to, message);
   }
 
-  /**
-   * Fires a timer on one or two replicas. Two produce rival candidates in the same term, which tests the voting
-   * rules.
-   */
+  /** Fires a timer on one or two replicas; two can become rival candidates in the same term. */
   private fireTimers(): void {
     for (let rivals = 1 + this.roll(2); rivals > 0; rivals--) {
       const id = this.roll(this.size);
@@ -232,7 +224,6 @@ class Adversary {
   }
 }
 
-/** Runs one seed's schedule, stopping at the first linearizability violation. */
 export function runAdversary(seed: number, actions: number, bug?: RaftBug): AdversaryResult {
   const adversary = new Adversary(seed, bug);
   adversary.play(actions);

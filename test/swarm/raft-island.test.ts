@@ -1,7 +1,4 @@
-/**
- * Checks the guided intro's claims about Raft (its steps `agree` and `refused`) over many seeds of `mumbai`: with
- * South Mumbai partitioned, requests fail definitely in the south and commit in the north.
- */
+/** Checks the guided intro's claims over many seeds: Raft's minority side refuses and its majority commits. */
 import { expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
@@ -12,7 +9,7 @@ import { simulated } from '../engine/runs.ts';
 const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
 const MS = 1000;
 const CUT_AT = 4000 * MS;
-/** A leader cut off from its majority has stepped down by this time: one election timeout, plus 1 ms of slack. */
+/** By this time a partitioned leader has stepped down: one election timeout plus 1 ms. */
 const NOTICED_AT = CUT_AT + 301 * MS;
 const SOUTH = [0, 1];
 const island = MUMBAI_CUTS.find(({ id }) => id === 'island-city')!.fibres;
@@ -59,8 +56,7 @@ test.each(SEEDS)(
     simulation.runUntil(NOTICED_AT);
     expect(leaders(simulation).filter((slot) => SOUTH.includes(slot))).toEqual([]);
 
-    // Checks the guided intro's step `refused`: a payment in the south fails, as its replica reaches only 2 of the 5
-    // replicas.
+    // Checks the guided intro's step `refused`: a payment fails, as its replica reaches only 2 of 5.
     simulation.runUntil(CUT_AT + 2000 * MS);
     const refused = pay(simulation, 'asha', 400);
     expect(refused).toMatchObject({

@@ -1,7 +1,4 @@
-/**
- * A random Raft run on the real kernel. The seed picks the cluster, settings, latencies, loss and faults. At
- * REPAIRED_AT all faults heal, leaving time to recover.
- */
+/** A random Raft run. At REPAIRED_AT all faults heal, leaving time to recover. */
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import type { Violation } from '../../src/engine/checker/verdict.ts';
 import type { Delay } from '../../src/engine/kernel/delay.ts';

@@ -1,7 +1,4 @@
-/**
- * Raft under random cuts, loss and crashes on the real kernel: the five invariants hold at every step, the history
- * is linearizable, and the cluster recovers after healing.
- */
+/** Checks Raft's invariants, linearizability and recovery under random cuts, loss and crashes. */
 import { expect, test, vi } from 'vitest';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { REPAIRED_AT, runRandomRaft } from './raft-random-run.ts';

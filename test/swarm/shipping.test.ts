@@ -1,7 +1,4 @@
-/**
- * Tests Raft takeovers, leadership transfers and local reads under random faults. Each check is independent of the
- * engine's metrics, and is itself tested with an injected bug.
- */
+/** Tests Raft takeovers, leadership transfers and local reads under random faults. */
 import { describe, expect, test } from 'vitest';
 import { ledgerOf } from '../../src/engine/datatypes/ledger/record.ts';
 import type { Input } from '../../src/engine/model.ts';
@@ -159,7 +156,7 @@ describe('with takeovers', () => {
     TIMEOUT,
   );
 
-  test('Raft’s safety invariants are not checked, whereas they are with leadership transfers', () => {
+  test('Raft’s safety invariants are not checked, although they are for leadership transfers', () => {
     expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
     const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
     expect(promises.map(({ name }) => name)).toContain('leader-completeness');
@@ -217,9 +214,7 @@ describe('with transfers and no takeover', () => {
 });
 
 describe('with local reads, judged by the history alone', () => {
-  /**
-   * Draws a run with local reads, in which clocks have random offsets but no drift, and clients move between replicas.
-   */
+  /** Draws a run with local reads, clock offsets but no drift, and clients that move between replicas. */
   function drawn(seed: number, settings: object): SwarmRun {
     const dice = new Dice(seed, 22);
     const run = withLearners(seed, dice, {

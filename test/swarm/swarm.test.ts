@@ -83,13 +83,13 @@ test(`${PAID} random runs with interbank payments conserve money and leave no pa
   }
 });
 
-test(`${SERIAL} random SERIAL runs are linearizable, and answer every client after the repair`, () => {
+test(`${SERIAL} random SERIAL runs are linearizable and answer every client once faults heal`, () => {
   for (let seed = 1; seed <= SERIAL; seed++) {
     expect([seed, trySeed(seed, SERIAL_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test('random SERIAL runs are valid, contended, and still have clients after the repair', () => {
+test('random SERIAL runs are valid, have contention, and keep sending requests after faults heal', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
     const run = drawRun(seed, SERIAL_PROFILE);
@@ -115,8 +115,7 @@ test('generated runs are valid and together cover every property', () => {
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // Random runs never enable `age` (reads report their staleness), since adding it would change existing seeds' runs.
-  // So enable it here.
+  // Random runs never set `age` (reads report their staleness), so set it here to cover its property.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],

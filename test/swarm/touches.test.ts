@@ -1,7 +1,4 @@
-/**
- * Dropping, delaying or duplicating single messages violates no property. Duplicated messages expose deduplication
- * bugs even though no client retries.
- */
+/** Checks that dropping, delaying or duplicating single messages violates no property. */
 import { expect, test, vi } from 'vitest';
 import { CALM } from '../../src/engine/swarm/bug.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
@@ -19,7 +16,7 @@ test(`${SEEDS} random runs with 200 single-message faults each violate no proper
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
-  // Many of the 200 faults target messages that this run never sends. Check that more than 30 take effect.
+  // Fewer than 170 of the 200 faults may miss by targeting a message that is never sent.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 

@@ -58,7 +58,7 @@ function create(options: readonly string[]): Cluster {
   });
 }
 
-/** A replica's version of register x from before the switch to Raft. `data` is also its timestamp. */
+/** Builds a replica's version of key x from before a switch to Raft. `data` doubles as its timestamp. */
 function versionOf(data: number, replica: ReplicaId): HeldVersion[] {
   return [{ key: 'x', value: { id: operationId(replica, data), data }, stamp: [data, replica] }];
 }
@@ -89,7 +89,7 @@ function perform(cluster: Cluster, command: string): void {
       return undefined;
     }
     case 'elect':
-      // Setup only, so the transcript is discarded. election.txt covers elections.
+      // This election is only setup, so discard its transcript; election.txt tests elections.
       cluster.elect(Number(first));
       cluster.transcript.length = 0;
       return undefined;

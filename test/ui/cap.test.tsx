@@ -29,7 +29,7 @@ describe('the CAP explanation', () => {
     ]);
   });
 
-  it('opens from the mode selector and shows empty verdicts before any request', async () => {
+  it('opens from the mode selector and rates no CAP property before the first request', async () => {
     await renderApp({ free: true });
     const card = await openCard();
     expect(verdictFor(card, 'Consistency')).toBe('This run: no answers yet.');
@@ -83,7 +83,7 @@ describe('changing the mode', () => {
 });
 
 describe('“See why” on a client’s card', () => {
-  it('explains that a payment sent before the leader loss was detected is pending', async () => {
+  it('explains that a payment is pending if it was sent before the loss of the leader was detected', async () => {
     const house = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
     expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
     const phone = get.region(/^Asha’s phone/);

@@ -173,7 +173,7 @@ test('the map is redrawn when only a replica’s role or lag has changed', () =>
   expect(stable(after)).toBe(after);
 });
 
-test('the caption reports an isolated site without replicas although all replicas are connected', () => {
+test('the caption reports an isolated site that has no replica, even if all replicas are connected', () => {
   const { state, says } = pageOf(india, ['indore-mumbai']);
   expect(says).toBe('Indore is cut off. Whoever is there reaches no replica.');
   expect(liveText(en, state)).toBe(says);

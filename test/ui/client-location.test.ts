@@ -28,7 +28,7 @@ test('dragging a client onto a city picks a replica there, preferring the client
   expect(hostAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
 });
 
-test('the notice for moving a client back to a home site without a replica names that site, not the replica’s', () => {
+test('the notice for moving a client home names its home site, even if its replica is elsewhere', () => {
   const lata = india.clients.find(({ site }) => site === 'indore');
   if (!lata) throw new Error('nobody lives in Indore');
   const context = faultTextContext(en, hands, india);
@@ -49,7 +49,7 @@ test('the notice for moving a client back to a home site without a replica names
   );
 });
 
-test('a client that shares a name with one in the guided intro still takes its home site from the scenario', () => {
+test('a client’s home site comes from the scenario, even if the guided intro has a client of that name', () => {
   const [asha, ravi] = mumbai.clients;
   if (!asha || !ravi) throw new Error('the stage has two phones');
   expect([homeOf(en, asha), homeOf(en, ravi)]).toEqual(['Churchgate', 'Andheri']);

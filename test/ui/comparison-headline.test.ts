@@ -45,7 +45,7 @@ test.each([
   },
 );
 
-test('the comparison headline gives each run’s availability if none is available', async () => {
+test('the comparison headline shows the share of requests answered if no run is fully available', async () => {
   const systems = played(['cp', 'cp'], 20, { scenario: 'mumbai-island-cut' });
   expect(await headline(systems)).toMatch(
     /^Answered on the worst side: CP #1 0 %, CP #2 0 % · Linearizable: CP #1, CP #2 · Fastest: CP #1, CP #2 /,
@@ -75,7 +75,7 @@ test('there is no comparison headline until every run has results that can be co
   expect(await headline([{ ...cp, scenario }, ap])).toBeNull();
 });
 
-test('after a partition heals, the comparison keeps each side’s availability during it', () => {
+test('after a partition heals, the comparison still shows each side’s availability during the partition', () => {
   const [cp] = played(['cp'], 40, { scenario: 'mumbai-island-cut' });
   const { sides, all } = availabilityBars(metricsOf(cp!.slice));
   expect(sides.map(({ name, answered }) => [name, answered > 0])).toEqual([

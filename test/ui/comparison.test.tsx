@@ -195,7 +195,7 @@ test('custom R and W are restored in any compared run that is switched to Tunabl
   expectNumbersBack(3, 3);
 });
 
-test('flags a compared run whose mode is overridden by the service’s own R and W', async () => {
+test('the comparison flags a run whose explicit R and W settings override its mode', async () => {
   const house = await renderApp({ free: true });
   const scenario = structuredClone(builtIn('mumbai')!);
   Object.assign(scenario.services['main']!, { write: 1, read: 2 });

@@ -107,7 +107,7 @@ it('the M key cycles through the case study’s strategy options', async () => {
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
 
-it('the saved panel id `bill` opens the reconciliation of payments with balances', async () => {
+it('the panel with the stored id `bill` reconciles payments with balances', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   await user.click(get.radio(/^LWW/));
@@ -136,7 +136,7 @@ it('the saved panel id `bill` opens the reconciliation of payments with balances
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('the UPI case study never labels payments linearizable, and compares the money created with and without the bug', async () => {
+it('the UPI case study reports the money created with and without its bug, instead of linearizability', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -239,7 +239,7 @@ it('the network delay slider can be set to “No delay”', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study offers its custom amounts, and an edited cost per refused request updates the total', async () => {
+it('a case study offers its own payment amounts, and editing the cost per refusal updates the total', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

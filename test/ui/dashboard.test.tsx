@@ -1,7 +1,4 @@
-/**
- * The dashboard's numbers must match `simulate --json`, and the dashed chart lines, which show the other mode,
- * must match that mode's run.
- */
+/** Checks the dashboard against `simulate --json`, and its dashed lines against the other mode's run. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
@@ -171,7 +168,7 @@ test('the availability status reflects a crash at once, while the percentage cov
   expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
 });
 
-test('a log that is shipped in batches is not compared with another mode, and the rows say what they count @prove', async () => {
+test('under batched log shipping, the dashboard compares no other mode and notes that reads may be stale @prove', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();

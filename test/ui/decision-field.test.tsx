@@ -12,11 +12,11 @@ function type(value: string) {
   return onChange;
 }
 
-test('a number field in Decide reads Devanagari digits', () => {
+test('a number field in the Decide panel accepts Devanagari digits', () => {
   expect(type('१२')).toHaveBeenCalledWith(12);
 });
 
-test('a field for a whole number says so when it refuses a fraction', () => {
+test('an integer field rejects a fraction with an error message', () => {
   expect(type('2.5')).not.toHaveBeenCalled();
   expect(screen.getByRole('alert').textContent).toBe('Type a whole number from 1 to 64.');
 });

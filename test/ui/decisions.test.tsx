@@ -1,4 +1,4 @@
-/** The batch worker runs in this process, one message at a time. */
+/** Tests the Decisions panel and the strategy grid, with the batch worker running in this process. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';

@@ -7,7 +7,6 @@ import { renderApp } from './render-app.tsx';
 
 export const openEditorPanel = (house: RenderedApp) => house.openPanel('editor', en.title);
 
-/** Renders free play with the editor open. `draft` returns its current draft. */
 export async function renderEditor() {
   const house = await renderApp({ free: true });
   const panel = await openEditorPanel(house);
@@ -20,7 +19,7 @@ export const draftIn = (house: RenderedApp): Scenario =>
   editorOf(house.theatre.app).store.getState().draft;
 
 export function unfold(panel: HTMLElement, section: string): void {
-  // A site and its host share a name; the last match is the host.
+  // A site and its host can share a name, so take the last match, which is the host.
   const named = within(panel).getAllByText(section, { selector: 'summary *' });
   const summary = named.at(-1)!.closest('summary')!;
   const details = summary.parentElement as HTMLDetailsElement;

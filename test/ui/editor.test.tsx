@@ -70,7 +70,7 @@ it('every intervention kind can be selected in the timeline, and each selection 
   expect(draft().timeline).toHaveLength(1);
 });
 
-it('a takeover’s delay can be set and cleared, and a transfer has none @prove', async () => {
+it('a forced takeover’s delay can be set and cleared, and a leadership transfer has no delay field @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
@@ -312,7 +312,7 @@ it('a timeline request offers only the operations and fields that its key’s da
   expect(fields()).toEqual({ kind: 'act', name: 'add', fields: { item: 'lamps' } });
   change(field(en.ownFields.text), '');
   expect(problemsOf(draft())).toHaveLength(1);
-  // The text key "page" has no add operation, so the request resets to a read.
+  // The key "page" holds text, which has no add operation, so the request resets to a read.
   change(field(en.ofKept('list').fields.key), 'page');
   expect(now()).toMatchObject({ act: { kind: 'check', key: 'page' } });
   expect(problemsOf(draft())).toEqual([]);

@@ -10,7 +10,6 @@ import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';
 import { click, download, find, get, textsOf } from './user.ts';
 
-/** An RFC 4180 CSV parser, independent of the code under test. */
 function readCsv(text: string): string[][] {
   const cells = /(?:^|,|\r\n)(?:"((?:[^"]|"")*)"|([^",\r\n]*))/g;
   const rows: string[][] = [];
@@ -108,7 +107,7 @@ it('in a comparison, the export includes every compared run', async () => {
     ['2. CP', '0'],
   ]);
   expect(house.state().slice.violations.length).toBeGreaterThan(0);
-  // Totals use fixed names in all languages; per-second headers are translated.
+  // Unlike the totals export, the per-second export has translated headers.
   const [names] = readCsv(await saved('Save second by second'));
   expect(names!.slice(0, 2)).toEqual(['System', 'When (s)']);
 });

@@ -270,7 +270,7 @@ it('the fault panel can transfer leadership and force a takeover, and the map’
   expect(leader()).toBe('vashi');
   const { signs } = mapModel(await loadWords('en'), house.state(), [], false);
   const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.label;
-  // With five labels on the map, the status uses its short form.
+  // The map is crowded with five labels, so each shows the short form of its status.
   expect(labelOf('vashi')).toMatch(/, primary$/);
   expect(labelOf(host)).toMatch(/, lag [\d.]+ s/);
 });

@@ -196,8 +196,7 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // Regression check: partition sides that share a landmass and a fill pattern must not cause a duplicate React key
-  // error.
+  // No duplicate React key error, even though two partition sides share a landmass and fill pattern.
   expect(errors).not.toHaveBeenCalled();
 });
 

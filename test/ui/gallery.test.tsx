@@ -24,7 +24,7 @@ async function openPanel(house: RenderedApp): Promise<HTMLElement> {
   return find.dialog(name!);
 }
 
-/** Plays the scripted demo that has just been started, up to its closing text. */
+/** Plays the demo `id`, which must have just started, up to its closing text. */
 async function watch(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const [title, see] = [text[`try.${id}`]!, text[`try.${id}.see`]!];
@@ -47,7 +47,6 @@ async function show(house: RenderedApp, id: string, meanwhile?: () => Promise<vo
   return watch(house, id, meanwhile);
 }
 
-/** Waits until the panel's summary of the run matches `text`. */
 async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   const panel = await openPanel(house);
   await house.eventually(() => {
@@ -151,7 +150,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(await screen.findByRole('radio', { name: /^Bounded/ })).toBeChecked();
   act(() => house.actions.play(true));
   expect(caption()).toMatch(/ A replica refuses once its data may be too stale\.$/);
-  // After the "guess" demo resets the mode, replies carry no age.
+  // The "guess" demo turns bounded staleness off, so replies no longer report an age.
   const { slice: guessed } = await show(house, 'guess');
   const last = guessed.operations.findLast(({ byHand }) => byHand);
   expect(last).toMatchObject({ outcome: 'ok' });
@@ -212,7 +211,7 @@ it('a client’s Pay button defaults to the payee that the demo has just paid', 
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('the delivery route view shows how far the displayed position lags, its jump backwards, and no position after a refused read', async () => {
+it('the delivery view shows the position’s lag, its jump backwards, and no position after a refused read', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;
@@ -222,7 +221,7 @@ it('the delivery route view shows how far the displayed position lags, its jump 
     .exec((await closeUp()).textContent)!
     .map(Number);
   expect(caption()).toMatch(new RegExp(`jumped ${back}\\sm back`));
-  // The rider's 25 km/h is 6.94 m/s. Allow about a second, because the age is shown in whole seconds.
+  // Distance behind divided by speed (6.94 m/s) must match the displayed age, which is in whole seconds.
   expect(Math.abs(behind! / 6.94 - age!)).toBeLessThan(1.1);
   expect(phone()).toHaveTextContent(`${age} s old`);
   await show(house, 'refuse');

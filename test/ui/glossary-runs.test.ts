@@ -14,10 +14,7 @@ import { examinerHere } from '../lesson/examiner.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { simulated } from './runs.ts';
 
-/**
- * Opens the entry's example in the app. A gallery demo is played to its end, because it injects its interventions
- * as time passes.
- */
+/** Opens a glossary term's example. A demo is played to its end so that all its interventions occur. */
 function open(term: Term) {
   const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;
@@ -35,7 +32,7 @@ function open(term: Term) {
 
 function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>) {
   const at = (time: number): Simulation => simulated(state.run, secondsToMicros(time));
-  /** Simulates to the end of the lesson step that is `steps` after the opened one. */
+  /** Simulates the lesson to the end of its step number `step + steps`. */
   const later = (steps: number): Simulation => {
     const { run, until } = scenesOf(lesson!)[step + steps]!;
     return simulated(run, until);
@@ -57,10 +54,7 @@ const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: 
 const numbers = (it: Simulation) =>
   SYSTEMS.find(({ scenario }) => scenario.name === it.scenario.name)!.told(it);
 const SOUTH = new Set(['nariman-point', 'worli']);
-/**
- * For each side of the South Mumbai partition, the set of results (true = answered, false = unanswered) of the
- * requests invoked between `from` and `to` seconds.
- */
+/** For each partition side, whether the requests invoked between `from` and `to` seconds were answered. */
 function answered({ history, scenario }: Simulation, from: number, to: number) {
   const asked = history.filter(
     ({ invokedAt: at }) => at > secondsToMicros(from) && at < secondsToMicros(to),

@@ -25,10 +25,10 @@ const findBanner = (): HTMLElement | null =>
   screen.queryByRole('complementary', { name: says.frame });
 const settings = (house: RenderedApp) => house.state().run.settings;
 
-it('the bug injection panel lists every applicable bug with a description, the current protocol’s first', async () => {
+it('the bug panel describes every applicable bug, listing the current protocol’s bugs first', async () => {
   const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
-  // Datatype-specific bugs do not apply: this scenario has no lists or text.
+  // This scenario cannot have datatype-specific or Tendermint bugs.
   const possible = BUGS.filter(
     ({ kind, protocol }) => kind === undefined && protocol !== 'tendermint',
   );

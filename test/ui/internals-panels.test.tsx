@@ -54,8 +54,7 @@ describe('the event log', () => {
     house.settle();
     const cut = run.interventions[0];
     expect(house.state().playhead).toBe(cut?.at);
-    // The cut's line is among the first three, not necessarily first: messages lost to the cut are logged at the same
-    // instant.
+    // The cut's line may not be first, because messages lost to the cut are logged at the same instant.
     expect(lines(panel).findIndex((line) => line.includes('Cut: '))).toBeLessThan(3);
     expect(lines(panel).some((line) => line.includes('Ravi is told'))).toBe(false);
     expect(lines(panel).length).toBeLessThan(before.length);

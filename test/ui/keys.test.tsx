@@ -1,4 +1,4 @@
-/** A key goes to the focused control if it was focused by keyboard, otherwise to the page's shortcuts. */
+/** A key press goes to the focused control only if it was focused by keyboard; otherwise it is a shortcut. */
 import { fireEvent, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';

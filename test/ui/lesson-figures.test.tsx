@@ -26,7 +26,7 @@ describe('a lesson figure', () => {
     expect(screen.queryByText(/no read has returned the stale value/)).toBeNull();
   });
 
-  it('marks the steps that are identical in both executions', async () => {
+  it('marks the events that are identical in the two executions that it compares', async () => {
     const figure = await reveal('beat', 3);
     expect(figure).toHaveTextContent(/World 1.*Mumbai ₹100.*Delhi ₹500.*stale.*World 2/);
     const marks = within(figure).getAllByText('the same');

@@ -137,7 +137,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('is not solved by a goal that holds only while a reply is in flight', async () => {
+  it('is not solved if its goal is met only temporarily, while a reply is in flight', async () => {
     const run = runOf({
       mode: 'cp',
       interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('with no solution completes once all settings have been tried', async () => {
+  it('that is unsolvable counts as complete once all settings have been tried', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');

@@ -208,7 +208,7 @@ describe('an overload', () => {
     expect(screen.queryByText(/\d refused$/)).toBeNull();
   });
 
-  test('with sharded stock shows the total over all shards, and marks no shard as missing the others’ writes', async () => {
+  test('with sharded stock shows the total over all shards and marks no shard as stale', async () => {
     await show(rush('split', 15e6));
     await screen.findByText(/^60( − 1[25]){4} = /);
     expect(screen.queryByText(/missing$/)).toBeNull();
@@ -225,10 +225,13 @@ test.each([
     'The map shows one wallet. The dashboard judges all 5 wallets.',
   ],
   [{}, undefined],
-])('the map notes when it shows only one of several checked wallets: %j', async (run, note) => {
-  await show(appAt('cp', run, 0));
-  expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);
-});
+])(
+  'the map notes that it shows only one wallet when the run checks several: %j',
+  async (run, note) => {
+    await show(appAt('cp', run, 0));
+    expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);
+  },
+);
 
 test('messages are labelled with their protocol names in slow motion but not at full speed', () => {
   const names = (mode: Mode, factor: number) => {

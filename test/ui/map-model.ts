@@ -1,7 +1,6 @@
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
 import type { MapModel } from '../../src/render/map-model.ts';
 
-/** The map of Mumbai with no fault. */
 export const MODEL: MapModel = {
   signs: Object.keys(MUMBAI.hosts).map((host) => ({
     host,

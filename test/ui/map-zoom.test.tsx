@@ -48,17 +48,13 @@ const layoutNow = (): MapLayout => zoomedLayout(WHOLE_LAYOUT, currentView);
 const node = (host: string): Point => layoutNow().nodes[host] ?? { x: NaN, y: NaN };
 const whole = (): HTMLElement | null => screen.queryByRole('button', { name: 'Whole map' });
 
-/** Waits for the view to update, which happens once per animation frame. */
 const frame = (): Promise<void> =>
   act(async () => {
     await new Promise((done) => requestAnimationFrame(done));
     await new Promise((done) => requestAnimationFrame(done));
   });
 
-/**
- * Dispatches a wheel event and returns true if the page may scroll. Uses MouseEvent because the test DOM's
- * WheelEvent lacks coordinates and ctrlKey.
- */
+/** Returns true if a wheel event may scroll the page. Uses MouseEvent: the test DOM's WheelEvent lacks fields. */
 const wheel = async (
   { x, y }: Point,
   { ctrlKey = false, ...turned }: { ctrlKey?: boolean; deltaX?: number; deltaY?: number },

@@ -7,10 +7,7 @@ import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, runOf } from './runs.ts';
 import { click, get } from './user.ts';
 
-/**
- * Plays a double spend and clicks "Show the moment", which seeks to the violation. `left` is the playback position
- * before the click.
- */
+/** Plays a double spend, then seeks to the violation. `left` is the playhead before that seek. */
 async function shown(): Promise<RenderedApp & { readonly left: number }> {
   const house = await renderApp({ free: true });
   house.actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: DOUBLE_SPEND })));

@@ -7,15 +7,11 @@ import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { get, textsOf } from './user.ts';
 
-/** The caption's text, with non-breaking spaces before amounts normalized. */
 const caption = () =>
   (document.querySelector('.caption')?.textContent ?? '').replaceAll('\u00a0₹', ' ₹');
 const board = () => document.querySelector('.board')?.textContent ?? '';
 
-/**
- * Plays the guided intro and returns each step's last caption. 'decided' is the caption once client Ravi's payment
- * succeeds.
- */
+/** Returns the last caption of each guided intro step. 'decided' is the one after Ravi's payment succeeds. */
 function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
   const said = new Map<OpeningStepId | 'decided', string>();
   const note = (state: State): void => {

@@ -1,4 +1,3 @@
-/** Tests the strategy grid, side-by-side view and Decisions panel in the two overload case studies. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -32,7 +31,7 @@ it('the `irctc` case study compares its four strategies in one grid, and only AP
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
-  // Retry: the panel requests its runs in a React effect, which may fire after the table appears.
+  // Poll, because the panel requests its runs in a React effect that may fire after the table appears.
   await waitFor(() => {
     act(() => batch.run());
     for (const cell of table.getAllByRole('button'))

@@ -17,7 +17,7 @@ describe('the page in free play', () => {
     expect(
       screen.getByText(/South Mumbai cut off\. Nariman Point and Worli, 2 of 5/),
     ).toBeVisible();
-    // Waits until the minority detects the partition, so that it fails requests outright.
+    // Waits until the minority side detects the partition and so refuses requests at once.
     house.until(({ slice }) => slice.time > (slice.cutSince ?? 0) + 1_500_000);
     press('q');
     house.untilAnswered(1);
@@ -322,7 +322,7 @@ describe('the guided intro’s closing screen', () => {
     const { playhead, openingStep } = house.state();
     house.settle();
     expect(house.state()).toMatchObject({ playhead, openingStep });
-    // Wait for two rounds of lazy loading: the code that describes each event, then its messages.
+    // Wait for two rounds of lazy loading: the event-describing code, then its translations.
     for (let i = 0; i < 2; i++) await act(() => vi.dynamicImportSettled());
     const headlines = new Set<string>();
     for (let i = 0; i < 12; i++) {
@@ -363,7 +363,7 @@ describe('the first screen', () => {
   it('offers three languages and a Skip button that ends the guided intro', async () => {
     const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {
-      // Without CSS, all three pickers are present: header row, header menu and mobile map.
+      // Without CSS, all three language pickers are rendered: header row, header menu and mobile map.
       expect(screen.getAllByRole('button', { name, hidden: true })).toHaveLength(3);
     }
     for (const chosen of screen.getAllByRole('button', { name: 'हिन्दी' })) {

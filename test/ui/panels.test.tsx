@@ -1,4 +1,3 @@
-/** The store's panel ids, their components and their labels must match. */
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { PANELS, descriptorOf } from '../../src/store/state/panels.ts';
@@ -21,7 +20,7 @@ describe('the panel registry', () => {
   });
 });
 
-it('a modeless panel makes the side column inert as soon as it is requested', async () => {
+it('opening a non-modal panel immediately makes the side column behind it inert', async () => {
   const house = await renderApp({ free: true });
   const { openPanel } = house.actions;
   const column = (): HTMLElement =>

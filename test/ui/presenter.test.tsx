@@ -16,7 +16,7 @@ async function enter(house: RenderedApp): Promise<void> {
 
 const caption = (): string => document.querySelector('p.caption')?.textContent ?? '';
 
-/** Presses PageDown until the guided intro's closing screen. Returns the captions without consecutive repeats. */
+/** Presses PageDown until the guided intro ends. Returns the captions shown, without repeats in a row. */
 function walk(house: RenderedApp): readonly string[] {
   const said: string[] = [];
   for (let presses = 0; house.state().openingStep !== 'end'; presses++) {
@@ -40,12 +40,11 @@ describe('presenter view driven by a remote', () => {
     await enter(house);
     press('PageDown');
     house.settle();
-    // Waits for the lazy-loaded captions.
     await screen.findByText(/^Next: Asha pays/);
     const said = walk(house);
     const wanted = [
       /^Next: the same taps, under “AP”/,
-      // Both latencies are measured in this run, one per mode.
+      // The caption's two latencies are measured, so match any number.
       /^No partition\. CP still costs latency: \d+\sms per payment, against \d+ for AP\.$/,
       /^Next cut: South Mumbai/,
       /^Next: Asha pays/,
@@ -106,7 +105,7 @@ describe('presenter view driven by a remote', () => {
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 
-  it('closes an open panel once it is scrolled to its end, then continues', async () => {
+  it('closes an open panel on the next press once the panel is scrolled to its end', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     click('More');
@@ -132,7 +131,7 @@ it('presenter view continues from the guided intro through a case study’s demo
   walk(house);
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./);
-  // The first extra press only announces the next case study; the intro's closing screen stays.
+  // The first press after the intro only announces the next case study; the closing screen stays.
   expect(house.state().openingStep).toBe('end');
   press('PageDown');
   house.untilScenario('trains');
@@ -196,8 +195,7 @@ it('presenter view advances with the Next button and exits on browser Back', asy
     history.replaceState({}, '');
     fireEvent(window, new PopStateEvent('popstate'));
   };
-  // Go back twice: the first popstate may only complete a Back left pending by an earlier test, as the test DOM does
-  // not navigate.
+  // Twice, because the first popstate may only complete a Back that an earlier test left pending.
   back();
   back();
   expect(screen.queryByRole('button', { name: 'Leave room view' })).toBeNull();

@@ -42,7 +42,7 @@ function expectNoOverlap(picture: ProofDiagramModel): void {
       const { note } = picture.bars[i]!;
       const lines = bar.lines.map((line) => textWidth(line, letter, 400));
       if (note !== '') lines[lines.length - 1]! += 0.7 * letter + textWidth(note, letter);
-      // A single long word could overflow the row, but no current message has one.
+      // The text must fit its row. Only a very long word, which cannot wrap, could break this.
       expect(bar.textX + Math.max(...lines)).toBeLessThanOrEqual(right + 1);
       expect(bar.textX).toBeGreaterThanOrEqual(left);
       expect(bar.textY[0]! - letter).toBeGreaterThanOrEqual(above - 1);
@@ -90,13 +90,12 @@ describe('the proof diagram of a run', () => {
         const { picture, operations, must } = proofOf(EN, simulation, violation);
         expect(must).not.toBeNull();
         expect(picture.bars).toHaveLength(operations.length);
-        // The proof's first operation must be the read that the violation's cause names, and the proof must
-        // include the missed write.
+        // The proof must start with the offending read and include the write that it missed.
         const { reader, missed } = violation.cause;
         const ids = operations.map(({ id }) => id);
         expect(ids[0]).toBe(reader);
         expect(ids).toContain(missed);
-        // The 'after' arrow of the cycle points from the conflicting operation to the violating one.
+        // The cycle's 'after' arrow runs from the conflicting operation to the one that got the wrong result.
         const [one] = picture.arrows.filter(({ half }) => half === 'after');
         expect(picture.bars[one!.to]!.part).toBe('misled');
         expect(picture.bars[one!.from]!.part).toBe('clash');
@@ -121,7 +120,7 @@ describe('the proof diagram of a run', () => {
   });
 });
 
-/** The history of the violation’s key up to its time, with one operation replaced by the given record. */
+/** The history of the violation's key up to the violation, with `told` replacing its original record. */
 function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: OperationRecord) {
   const history = simulation.history
     .filter(({ op, invokedIndex }) => op.key === key && invokedIndex <= at)
@@ -139,8 +138,7 @@ it('substituting the suggested valid reply makes the history linearizable', () =
     const all = evidenceContext(EN.words, simulation.scenario, simulation.history);
     const broken = new Set<string>();
     for (const violation of simulation.measures().violations) {
-      // Check only each key's first violation: correcting one reply cannot make a history with several violations
-      // linearizable.
+      // Check only each key's first violation, since correcting one reply cannot fix several.
       if (broken.has(violation.key)) continue;
       broken.add(violation.key);
       const version = validVersion(all.operations, violation);

@@ -24,11 +24,9 @@ type Options = AppHarnessOptions & {
   free?: boolean;
   map?: ReactNode;
   onCommit?: () => void;
-  /** Called before the first render. */
   prepare?: (theatre: AppHarness) => void;
 };
 
-/** Plays the guided intro to its closing screen, confirming every prompt. */
 export function playThrough(house: RenderedApp): void {
   house.until((state) => {
     if (state.asked !== null && state.asked !== 'doors') house.theatre.app.actions.proceed();
@@ -36,7 +34,6 @@ export function playThrough(house: RenderedApp): void {
   });
 }
 
-/** Opens a panel by its row in the More menu. */
 export function openFromMenu(house: RenderedApp, row: RegExp, title: string | RegExp) {
   openMenu(house);
   click(row);
@@ -54,7 +51,6 @@ export async function renderFreePlay(options: Options = {}): Promise<RenderedApp
   return house;
 }
 
-/** Renders free play on a built-in scenario or on the given one. */
 export async function renderStage(
   stage: Run['scenario'],
   options: Options = {},
@@ -125,7 +121,6 @@ export async function renderApp(options: Options = {}) {
       until(
         ({ slice }) => slice.operations.filter(({ outcome }) => outcome !== null).length >= count,
       ),
-    /** Plays until `done`, then pauses and settles. */
     playUntil: (done: Done): void => {
       actions.play(true);
       until(done);

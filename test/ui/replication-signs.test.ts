@@ -1,4 +1,4 @@
-/** Tests the map's labels and caption for Raft with many learners, on the sixteen hosts of the `edge` scenario. */
+/** Tests the map's labels and caption for Raft with many learners (the `edge` scenario). */
 import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -60,7 +60,7 @@ test('a small map keeps only the labels of the primary, the clients’ hosts and
   expect(signs(true).map(({ host }) => host)).toEqual(['ahmedabad', 'goa', 'lucknow', 'mumbai']);
 });
 
-test('a follower’s lag gauge grows with its lag, also where a small map has no label for it @prove', () => {
+test('a follower’s lag gauge grows with its lag, even if the map is too small to show its label @prove', () => {
   const { state } = pageAfter(cut('goa-mumbai'));
   const { lags, signs } = mapModel(en, state, [], true, countryAtlasOf(edge));
   expect(signs.map(({ host }) => host)).not.toContain('goa');
@@ -97,7 +97,7 @@ test('a follower that is behind never shows a lag of 0.0 s @prove', () => {
   expect(lines).toEqual(['follower, lag <0.1 s', '3 entries behind']);
 });
 
-test('with one voter, a side of a partition says whether it has the primary', () => {
+test('with a single voter, each partition side’s label says whether that side has the primary', () => {
   const run = runOf({ scenario: secondSite, interventions: [cut(...MUMBAI_CABLES)] });
   const simulation = createSimulation(run);
   simulation.runUntil(3_000_000);

@@ -15,7 +15,7 @@ import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.
 import type { RunSummary } from '../../src/worker/shared/slice-types.ts';
 import { ISLAND, check, ms, pay, runOf } from '../engine/runs.ts';
 
-/** A run with 40 clients on 3 wallets. `at` returns its summary as the page would receive it. */
+/** A run with 40 clients on 3 wallets. `at` returns the summary that the UI would receive at a time. */
 function watched(mode: Mode) {
   const settings = [
     { path: 'crowd.size', value: 40 },
@@ -58,8 +58,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` caches its work on a list. Use a copy of the list for all but the first violation, so that the
-        // first one's cache keeps being tested.
+        // `witnessesOf` caches per list. Later violations use a copy, so that the first one's cache survives.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;

@@ -16,7 +16,7 @@ import { ISLAND, ms, pay } from '../engine/runs.ts';
 export * from '../engine/runs.ts';
 
 export const CUT = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
-/** Asha and Ravi pay more than the wallet holds, on either side of a partition. */
+/** Clients Asha and Ravi, on opposite sides of a partition, together pay more than the wallet holds. */
 export const DOUBLE_SPEND = [CUT, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
 
 export interface ProofCatalogues {

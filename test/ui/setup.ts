@@ -4,23 +4,19 @@ import { cleanup, configure } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
 
-// Generous, because lazy chunks load slowly on a busy machine.
+// A long timeout, because lazy chunks load slowly on a busy machine.
 configure({ asyncUtilTimeout: 60_000 });
 
 // Preloads the panels, as the real page does after the first interaction.
 beforeAll(() => fetchPanels('en'));
 afterEach(cleanup);
-// The test DOM has no pointer capture.
 if (typeof Element !== 'undefined' && !('setPointerCapture' in Element.prototype)) {
   Object.defineProperty(Element.prototype, 'setPointerCapture', { value: () => undefined });
 }
 // Finishes pending dynamic imports so that the next test file sees fully loaded modules.
 afterAll(() => vi.dynamicImportSettled());
 
-/*
- * Patches `getByText`, which reads only an element's own text nodes. A glossary link is part of its sentence, so
- * its text should count as text of the element around it.
- */
+/* Patches `getByText` so that a glossary link's text counts as part of the surrounding sentence. */
 const texts = createRequire(import.meta.url)('@testing-library/dom/dist/get-node-text.js') as {
   getNodeText: (node: Element) => string;
   plain?: (node: Element) => string;

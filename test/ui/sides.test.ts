@@ -20,8 +20,7 @@ describe('the sides of a partition', () => {
   });
 
   it('are named by actual compass direction, regardless of the scenario’s names', () => {
-    // The cut's id says "western", but the site that it isolates (Andheri) is the northernmost, so the sides are North
-    // and South.
+    // The cut's id says "western", but it isolates the northernmost site, so the sides are North and South.
     const cut = mumbai.cuts.find(({ id }) => id === 'western-suburbs')!;
     expect(called(mumbai, cut.fibres).toSorted()).toEqual(['North', 'South']);
     expect(called(mumbai, mumbai.cuts[0]!.fibres).toSorted()).toEqual(['North', 'South']);

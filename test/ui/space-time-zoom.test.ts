@@ -4,10 +4,7 @@ import { zoomDiagramWindow } from '../../src/ui/panels/space-time/zoom.ts';
 
 const LAST = 9_000_000;
 
-/**
- * The state of a one-second space-time diagram ending at `until`, whose selected operation was invoked at time
- * `chosen`.
- */
+/** The state of a 1 s space-time diagram ending at `until`. `chosen` is the selected operation's start. */
 function diagramState(until: number, end: number | null, chosen: number | null): DiagramStoreState {
   const selection = chosen && { kind: 'operation', operation: { invokedAt: chosen } };
   const stretches = [{ from: until - 1_000_000, to: until, width: 1_000_000 }];

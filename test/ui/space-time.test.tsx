@@ -167,8 +167,7 @@ describe('the space-time diagram', () => {
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     fireEvent.keyDown(document.body, { key: '1' });
     house.until(({ slice }) => slice.groups.length === 2);
-    // Wait 100 ms between the two payments (keys q and w), so that the violation is attributed to the partition, not to
-    // replication lag.
+    // Space the two payments 100 ms apart, so that the violation's cause is the partition, not replication lag.
     fireEvent.keyDown(document.body, { key: 'q' });
     house.until(({ playhead, slice }) =>
       slice.operations.some(({ outcome, finishedAt }) =>
@@ -189,8 +188,7 @@ describe('the space-time diagram', () => {
     expect(panel).toHaveTextContent(
       /Asha’s payment of ₹400 and Ravi’s payment of ₹300 cannot both be right\. \S+ had not heard of the first\./,
     );
-    // The line joining the conflicting payments is routed around the diagram, and the undelivered update is marked at
-    // the partition.
+    // The conflict line is routed around the diagram, and the undelivered update is marked.
     const fork = panel.querySelector('path.st-clash')!.getAttribute('d')!;
     expect(fork).toMatch(/^(M[\d.]+ [\d.]+H[\d.]+V[\d.]+){2}$/);
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();

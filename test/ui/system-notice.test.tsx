@@ -1,4 +1,3 @@
-/** Tests the notice shown when a case study embedded in a share link has invalid parts. */
 import { screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';

@@ -104,7 +104,7 @@ test('the branch comparison matches up equal payments made at different times in
   const [one] = paired([there(4), here(5)]);
   expect(one).toMatchObject({ fates: ['declined', 'ok'] });
   expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
-  // A payment is matched with the nearest one in the other branch; the remaining one stays unmatched.
+  // A payment is paired with the one nearest in time in the other branch; the extra one stays unpaired.
   expect(paired([there(1), there(4), here(5)])).toEqual([there(1), one]);
   expect(paired([there(4), here(5, 400)])).toHaveLength(2);
   expect(paired([there(4), here(5, 300, 0)])).toHaveLength(2);

@@ -14,10 +14,7 @@ import { hurry, show } from '../../src/ui/panels/systems/show.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { simulated } from './runs.ts';
 
-/**
- * `endings/NAME.ts` holds the expected closing text of a case study's scripted demos, by id. Unlisted demos only
- * need some closing text.
- */
+/** Expected closing text by demo id, in one file per case study. Unlisted demos may end with any text. */
 const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.ts', {
   eager: true,
   import: 'endings',
@@ -54,7 +51,7 @@ it('a demo performs each action at its scheduled time, even when the user skips 
   expect(seconds).toEqual([0, 7, 11]);
 });
 
-/** Opens `edge` and returns when its worker has reported the scenario, but no frame of it is on screen yet. */
+/** Opens the `edge` case study and returns while it is loading, before its first frame is shown. */
 function whileLoading() {
   const theatre = openAppHarness({ frameMs: 200, mailsPerFrame: 1 });
   const { app } = theatre;
@@ -63,7 +60,7 @@ function whileLoading() {
   app.actions.setMode('ap');
   theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_000_000, 300_000);
   app.actions.openStage('edge');
-  // The mode is the first thing that the store takes from a new scenario.
+  // The store switches to the new scenario's mode (CP) before it shows that scenario.
   theatre.until(({ mode }) => mode === 'cp');
   expect(theatre.state().scenario.name).toBe('mumbai');
   return theatre;
@@ -72,14 +69,14 @@ function whileLoading() {
 describe('while a system is still loading', () => {
   const edge = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'edge')!;
 
-  it('a seek does not leave the previous map on screen @prove', () => {
+  it('a seek still switches the map to the new scenario @prove', () => {
     const theatre = whileLoading();
     theatre.app.actions.look(2_500_000);
     theatre.until(({ slice }) => slice.time === 2_500_000);
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
-  it('a demo waits for it, and shows the service that the demo is about @prove', () => {
+  it('a demo waits for the scenario, then shows the demo’s service @prove', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
     show({ app: theatre.app, screen: createScreen() }, one);
@@ -87,7 +84,7 @@ describe('while a system is still loading', () => {
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
-  it('Side by side compares its choices, not the modes @prove', async () => {
+  it('“Side by side” compares the new case study’s strategies, not the modes @prove', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();
@@ -110,7 +107,7 @@ it('the Paytm demo with background clients shows a wallet that two cities overdr
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
-  // The time of a demo's last step. Without PROVE=1, only the demo that ends first is played.
+  // The time of a demo's last step, used to pick the shortest demo unless PROVE is set.
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
   it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(

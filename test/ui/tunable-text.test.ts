@@ -86,8 +86,7 @@ describe('the text on availability during a partition', () => {
 
   it('lists a side’s sites separately if their regions have different quorums', async () => {
     const { cuts } = await panelText(regions, { read: 'LOCAL_ONE', write: 'LOCAL_QUORUM' });
-    // The cut isolates one of the north region's hosts. It lacks a LOCAL_QUORUM for writes, while the region's other
-    // hosts still have one.
+    // The cut leaves one northern host without a LOCAL_QUORUM; the rest of its region still has one.
     expect(cuts[1]).toBe(
       'If the western suburbs are cut off: North (1 of 5) can read, but not write; South (4 of 5) can do both.',
     );

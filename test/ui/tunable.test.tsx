@@ -84,7 +84,7 @@ describe('the quorum settings panel', () => {
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
-  it('switches reads and writes to SERIAL together, with a strict quorum, and away from SERIAL together', async () => {
+  it('switches reads and writes to and from SERIAL together, and forces a strict quorum under SERIAL', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
@@ -104,7 +104,7 @@ describe('the quorum settings panel', () => {
     expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
   });
 
-  it('lowering N clamps the quorums to N and shows the key’s own replicas', async () => {
+  it('clamps R and W when N is lowered, and shows which replicas store the key', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
@@ -123,7 +123,7 @@ describe('the quorum settings panel', () => {
     expect(dialog).toHaveTextContent('Each key has its own N replicas. Shown: those of “wallet”.');
     expect(dialog).toHaveTextContent(/\(\d of 3\)/);
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
-    // Another mode keeps N but uses its own R and W.
+    // Switching to AP keeps N but restores AP's own R and W.
     house.settleAfter(({ rewinding }) => !rewinding);
     act(() => house.actions.setMode('ap'));
     expect(settingsOf(house)).toEqual({ 'services.main.dynamo.n': 3 });

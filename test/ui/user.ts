@@ -1,4 +1,4 @@
-/** What a user sees and does. Queries search the whole page unless they are given a `scope`. */
+/** DOM query and interaction helpers. Queries search the whole document unless given a `scope`. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, vi } from 'vitest';
 
@@ -9,7 +9,6 @@ const byRole =
   (name: Name, scope: HTMLElement = document.body): HTMLElement =>
     within(scope).getByRole(role, { name });
 
-/** Queries by role and accessible name. */
 export const get = {
   button: byRole('button'),
   dialog: byRole('dialog'),
@@ -37,7 +36,6 @@ export function change(field: Element, value: string | number): void {
   fireEvent.change(field, { target: { value } });
 }
 
-/** Presses the button, and returns the one file that it saves. */
 export async function download(button: HTMLElement): Promise<Blob> {
   const create = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:here');
   fireEvent.click(button);
@@ -50,6 +48,5 @@ export async function download(button: HTMLElement): Promise<Blob> {
 export const textsOf = (elements: Iterable<Element>): string[] =>
   Array.from(elements, ({ textContent }) => textContent);
 
-/** The text of each element with that role. */
 export const textsByRole = (role: string, scope: HTMLElement): string[] =>
   textsOf(within(scope).getAllByRole(role));

@@ -130,8 +130,7 @@ describe('the stated cause of a stale read', () => {
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
       'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
-    // If the cut links include a predefined partition that is enough to explain the violation, only its links are
-    // named.
+    // If a predefined cut is among the cut links and explains the violation, only its links are named.
     expect(only({ interventions }, 3000)[1]).toBe(
       'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
@@ -246,7 +245,7 @@ test('causes name the links, replicas and clients for background traffic too', (
   }
 });
 
-/** Violations that no built-in run produces. The test scripts the histories, but uses the real checker and metrics. */
+/** Violations that no built-in run produces: scripted histories fed to the real checker and metrics. */
 describe('the explanation of a scripted violation', () => {
   const said = (stage: MeasureHarness): [string, string] => {
     const all = evidenceContext(EN.words, mumbai, stage.history.records);

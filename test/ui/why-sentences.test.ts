@@ -210,7 +210,7 @@ test.each([
     /^(A race|Replication lag), not a partition/,
   ],
 ] as const)(
-  'the explanation names the cause of a double spend from two cities at %s after %j',
+  'the explanation names the cause of a two-city double spend at level %s with the interventions %j',
   (level, first, cause) => {
     const run = runOf({
       scenario: 'cassandra-india',

@@ -7,7 +7,7 @@ import { takeSlice } from '../../src/worker/run/slice.ts';
 const looks = (at: number) =>
   ({ kind: 'invoke', at, client: 'kabir', act: { kind: 'check', key: 'expected' } }) as const;
 
-/** The state of the client Kabir after reads at 15, 27 and 38 s. His side is partitioned from 20 s on. */
+/** Client Kabir's state after reads at 15, 27 and 38 s. He is partitioned from 20 s on. */
 function phonesUnder(strategy: string) {
   const cut = { kind: 'cut' as const, at: 20 * SECOND, fibres: ['dadar-andheri'] };
   const run = runOf({

@@ -1,7 +1,4 @@
-/**
- * Runs the real store, worker code and engine in one process, with a clock driven by the test. Messages are cloned
- * and transferred as postMessage would.
- */
+/** Runs the real store, worker code and engine in one process, with a test-driven clock. */
 import { onTestFinished } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { App } from '../../src/store/state/app.ts';
@@ -48,17 +45,16 @@ export interface AppHarnessOptions {
   readonly languages?: readonly string[];
   readonly embedded?: boolean;
   readonly frameMs?: number;
-  /** Device capabilities. If omitted, no mode is prefetched. */
+  /** Device capabilities. If omitted, no other mode is simulated in advance. */
   readonly device?: AppPorts['device'];
-  /** Overrides the lazy features to simulate slow loading. By default they are already loaded. */
+  /** Replaces the lazy-loaded features, to simulate slow loading. */
   readonly workshop?: AppPorts['workshop'];
   /** Delay in frames for messages from every worker but the first. 0 means the same frame. */
   readonly besideFrames?: number;
-  /** Wall time that passes on each clock read. */
+  /** Milliseconds that the fake wall clock advances each time it is read. */
   readonly lookMs?: number;
   /** Maximum messages delivered per frame. The rest wait for the next frame. */
   readonly mailsPerFrame?: number;
-  /** Replaces the engine, for example with one that throws. */
   readonly createSimulation?: typeof createSimulation;
   readonly onPost?: (message: ToWorker) => void;
   /** Lazy-loads the full engine. If omitted, the full engine is available from the start. */
@@ -204,7 +200,7 @@ export function freshPlay(): AppHarness {
   return harness;
 }
 
-/** True once the page shows the run at the playhead. */
+/** True once the displayed state has caught up with the playhead. */
 export const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
   replaying === null && !rewinding && slice.time === playhead;
 
@@ -214,7 +210,7 @@ export function fragmentOf(link: Parameters<typeof encodeLink>[0]): string {
   return encoded.value;
 }
 
-/** What the link that the app offers now holds. */
+/** Decodes the share link that the app currently offers. */
 export function linkOf(
   { app }: AppHarness,
   choice: Parameters<App['actions']['link']>[0] = {},

@@ -21,19 +21,22 @@ function afterCrisis(): AppHarness {
 }
 
 describe('interventions in free play', () => {
-  test.each([1, 2, 3])('a cut made in frame %i does not overtake a queued one', (frames) => {
-    const harness = freePlay();
-    const { actions } = harness.app;
-    const [first, second, third] = harness.state().scenario.fibres.map(({ id }) => id);
-    actions.cut([first!]);
-    actions.cut([second!]);
-    harness.frames(frames);
-    actions.cut([third!]);
-    harness.until(({ run }) => run.interventions.length === 3);
-    expect(harness.state().run.interventions).toMatchObject(
-      [first, second, third].map((id) => ({ fibres: [id] })),
-    );
-  });
+  test.each([1, 2, 3])(
+    'a cut made %i frames after two queued cuts is applied after them',
+    (frames) => {
+      const harness = freePlay();
+      const { actions } = harness.app;
+      const [first, second, third] = harness.state().scenario.fibres.map(({ id }) => id);
+      actions.cut([first!]);
+      actions.cut([second!]);
+      harness.frames(frames);
+      actions.cut([third!]);
+      harness.until(({ run }) => run.interventions.length === 3);
+      expect(harness.state().run.interventions).toMatchObject(
+        [first, second, third].map((id) => ({ fibres: [id] })),
+      );
+    },
+  );
 
   test('changing the mode replays the same interventions up to the same time', () => {
     const harness = afterCrisis();
@@ -115,7 +118,7 @@ describe('interventions in free play', () => {
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('a cut that only reroutes traffic names the detour and the last link to cut', () => {
+  test('the notice for a cut that only reroutes traffic names the detour and the one link left to cut', () => {
     const harness = freePlay();
     harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
     harness.until((state) => state.notice !== null);

@@ -8,7 +8,7 @@ import type { PanelId } from '../../src/store/state/panels.ts';
 import type { AppPorts } from '../../src/store/app/ports.ts';
 import type { ShellContext } from '../../src/ui/base/context.ts';
 
-/** Fake page state. `shown` stands for the run and time, which are saved in the URL except during the guided intro. */
+/** Fake app state. `shown` stands for the run and time that are saved in the URL. */
 const page = { shown: '', panel: null as string | null };
 let listeners: ((now: typeof page, before: typeof page) => void)[] = [];
 
@@ -276,7 +276,7 @@ test('with presenter view and a comparison both open, Back closes only the one o
   enterOverlay('beside', { close: close.beside });
   go(-1);
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
-  // Following a link must not call the open comparison's `close`, because the link itself determines what is compared.
+  // Following a link must not close the comparison, because the link determines what is compared.
   enterOverlay('beside', { close: close.beside });
   follow('link');
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);

@@ -1,7 +1,4 @@
-/**
- * A fake browser Worker. As in browsers, the only sign of its termination is that its Web Lock is released. The
- * test scripts its replies.
- */
+/** A scripted fake Worker. As in browsers, its death is visible only as the release of its Web Lock. */
 import { vi } from 'vitest';
 import { holdLifeline } from '../../src/worker/base/lifeline.ts';
 

@@ -43,7 +43,7 @@ describe('undo and redo', () => {
       harness.until((state) => state.run !== before && isShown(state));
       states.push(undoableState(harness.state()));
     }
-    // Compare states without the playback position, because each intervention advances it by 1 µs.
+    // Drops the playback position from a state, because each intervention advances it by 1 µs.
     const moment = (state: unknown): unknown => (state as unknown[]).slice(0, 4);
     for (const back of [1, 2]) {
       for (const [i, [kind]] of [...steps.entries()].toReversed()) {

@@ -11,7 +11,7 @@ export interface CheckHarness {
   readonly heard: readonly FromJudge[];
 }
 
-/** `lookMs` is the wall time that passes on each clock read. */
+/** The fake wall clock advances `lookMs` each time it is read. */
 export function openCheckHarness(lookMs = 1000): CheckHarness {
   const heard: FromJudge[] = [];
   let [opened, closed, wall] = [0, 0, 0];

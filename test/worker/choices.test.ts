@@ -110,7 +110,7 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
   },
 );
 
-it('one control can revert its part of a strategy while the other parts stay', () => {
+it('changing one control of a preset strategy leaves the other controls unchanged', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
   const breaker = slidersOf(record, record.scenario).find(({ slider }) => slider === 'breaker')!;
@@ -168,7 +168,7 @@ it.each([
     for (const [index, control] of controlsOf(record, run).entries()) {
       for (const { id } of control.options) {
         const next = choosing(run, control, id);
-        // Some options edit the scenario itself, so derive the controls again from the edited scenario, as the UI does.
+        // Some options edit the scenario, so derive the controls again from the result, as the UI does.
         const again = { ...borrowedSystem(next.scenario as typeof copy)!.record, original };
         expect(chosen(again, next)[index]).toBe(id);
       }

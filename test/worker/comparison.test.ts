@@ -77,7 +77,7 @@ function expectInterventions(
   expect(interventionsOf(harness).map((acts) => acts.map(({ kind }) => kind))).toEqual(kinds);
 }
 
-/** The main run (AP) replies at once; the compared one (CP) waits for a majority. */
+/** Pays during a partition. The main run (AP) replies at once; the compared one (CP) waits for a majority. */
 function payWhileCutOff(harness: AppHarness): void {
   const { actions } = harness.app;
   actions.setMode('ap');
@@ -193,7 +193,7 @@ test('the “As shipped” setting applies only to its own run in a comparison',
 });
 
 describe('an intervention that one compared run would refuse', () => {
-  test('applies to all runs if it changes any compared run', () => {
+  test('is applied if it has an effect in at least one of the runs', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -213,7 +213,7 @@ describe('an intervention that one compared run would refuse', () => {
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('creates a branch when made in the past, keeping the later interventions', () => {
+  test('still creates a branch if made in the past, and the old branch keeps the later interventions', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -271,7 +271,7 @@ describe('an intervention that one compared run would refuse', () => {
     }
   });
 
-  test('does not block later interventions if the compared run’s worker dies', () => {
+  test('does not stall the intervention queue if the compared run’s worker dies before replying', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -287,7 +287,7 @@ describe('an intervention that one compared run would refuse', () => {
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('applies to no run while the client has a request in flight in any of them', () => {
+  test('applies to no run if it is a request from a client that is still busy in any run', () => {
     const harness = compared(['cp']);
     const { actions } = harness.app;
     payWhileCutOff(harness);

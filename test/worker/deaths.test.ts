@@ -1,7 +1,4 @@
-/**
- * Recovery from workers that are killed or stop responding: the run, time, hash, branches and pending
- * interventions are restored. The app gives up on a worker that keeps dying.
- */
+/** Tests that the app restores its state after a worker dies or hangs, and gives up if that repeats. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -115,7 +112,7 @@ function deadly(simulation: Simulation, end: number, kill: () => void): Simulati
 }
 
 describe('a dying worker', () => {
-  /** Asserts that the app gives up after four workers die at 12 s. `begin` runs first. */
+  /** Runs `begin`, makes every worker die at 12 s of simulated time, and asserts that the app gives up. */
   const expectGivenUp = (
     options: AppHarnessOptions,
     begin: (harness: AppHarness) => void,

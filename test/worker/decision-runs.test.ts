@@ -16,7 +16,7 @@ const SITE = {
 };
 const FIGURES = { sites: [SITE, SITE, SITE], messages: 1, lostMerges: 0 };
 
-/** Creates the decision grid's store with a pool of two fake workers that reply only when the test tells them to. */
+/** Creates the decision grid's store with two fake workers that reply only on the test's command. */
 function harness() {
   const workers: {
     question?: TaskQuestion;

@@ -10,7 +10,7 @@ import {
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith } from './opening-run.ts';
 
-/** By this time, 200 clients have sent more messages than the builder retains. */
+/** By this time, 200 clients have sent more messages than the diagram builder retains. */
 const UNTIL = 12_000_000;
 const PORTS = { createSimulation, wallMs: () => 0 };
 const FILTER: DiagramFilter = {
@@ -30,10 +30,7 @@ function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): 
   return builder.look(asked);
 }
 
-/**
- * A diagram in comparable form: without the arrival time (`dueAt`) of messages in flight, which a later reroute may
- * change.
- */
+/** Normalizes a diagram for comparison: drops `dueAt` of in-flight messages, as a reroute may change it. */
 const told = (diagram: Diagram): unknown => ({
   ...diagram,
   messages: diagram.messages.map(({ dueAt, ...rest }) => [rest, rest.fate === 'flying' || dueAt]),
@@ -96,7 +93,6 @@ describe('the diagram builder', () => {
       if (folded) expect(leftOut.folded).toBeGreaterThan(1000);
       else expect(leftOut.many).toBeGreaterThan(1000);
       if (!folded) continue;
-      // Counts the messages independently with a second simulation.
       const simulation = createSimulation(run);
       const met = new Set<number>();
       simulation.runUntil(stretches[0]!.from - 1);
@@ -112,7 +108,7 @@ describe('the diagram builder', () => {
     }
   });
 
-  test('hides repeating messages and collapses their time', () => {
+  test('hides repeating messages and compresses the period in which they occur', () => {
     // The minority side requests votes unsuccessfully for 10 s.
     const run = runOf({
       interventions: [

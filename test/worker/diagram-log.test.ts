@@ -4,10 +4,7 @@ import type { Flight, Observer, Run } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/history-io/run-log.ts';
 import { runWith } from './opening-run.ts';
 
-/**
- * Independently records which received message caused each sent one. This works because, without disk latency, a
- * replica sends in the same step in which it receives.
- */
+/** Records which received message caused each sent one. Assumes no disk latency, so sends are immediate. */
 class Witness implements Observer {
   readonly after = new Map<number, number | null>();
   private taken: { readonly id: number; readonly slot: number } | null = null;

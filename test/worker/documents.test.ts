@@ -39,7 +39,7 @@ describe('a run too large for a link', () => {
     atRest(before);
     before.app.save();
     expect(before.state().notice).toBeNull();
-    // The URL must be empty, or a reload would open an older run.
+    // The URL fragment must be cleared, or a reload would open an older run.
     expect(before.address.fragment).toBe('');
     before.app.stop();
     const after = openAppHarness({ saved: before.saved });

@@ -107,7 +107,7 @@ describe('a run that needs the lazy-loaded engine', () => {
   const down = (): Promise<never> => Promise.reject(new Error('the line is down'));
   const strange: Run = runOf({ settings: [{ path: 'crowd.size', value: 3 }] });
 
-  /** Like `settled`, but first lets the pending import resolve or reject. */
+  /** Waits for the app to settle, after letting the pending engine import resolve or reject. */
   const fetched = async (harness: AppHarness): Promise<void> => {
     harness.frame();
     await new Promise((done) => setTimeout(done));

@@ -8,7 +8,7 @@ import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, hostOf, clockOf } from './opening-run.ts';
 
-/** A host that sends its event log. Its wall clock advances 250 ms per read, so updates are never throttled. */
+/** A `RunHost` that sends its event log. Its clock advances 250 ms per read, so nothing is throttled. */
 function watched(run: Run, wallMs = clockOf(250)): RunHost {
   const host = hostOf(run, wallMs);
   host.watch(true);

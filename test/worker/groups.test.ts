@@ -100,8 +100,7 @@ test('under AP, a side is labelled as answering on its own only if its consisten
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
   expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
-  // The south has two of the three replicas. The north can reach two only through sloppy-quorum fallbacks, so not with
-  // a strict quorum.
+  // The north has one of the three replicas, so it can reach W = 2 only with a sloppy quorum.
   const three = { write: 'TWO', dynamo: { n: 3 } } as const;
   expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
@@ -211,8 +210,7 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // With two Mumbai racks cut off, some hosts on the large side have a quorum and some do not, so its `statement` is
-  // 'none'.
+  // With two Mumbai racks cut off, only some hosts on the large side have a quorum, so it gets no label.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
@@ -256,7 +254,6 @@ test('a side’s predicted availability matches the simulated payments for every
     fc.record({ perRegion: fc.integer({ min: 1, max: 3 }) }),
     fc.record({ n: fc.integer({ min: 3, max: 9 }) }),
   );
-  // One client per host, with a long deadline.
   const [kabir] = india.clients;
   const clients = india.hosts.map(({ id, site }) => ({
     ...kabir!,

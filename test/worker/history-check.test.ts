@@ -53,8 +53,7 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // A read of nil after a write is allowed for Jepsen's register, where nil means unknown, but is a stale read for a
-    // plain register.
+    // A read of nil after a write is stale for a plain register, although Jepsen's model allows it.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });
@@ -154,7 +153,7 @@ describe('exporting the current run as a history file', () => {
   });
 
   test.each<WrittenFormat>(['jsonl', 'edn'])(
-    'the %s export matches the CLI’s output and gets the same verdict as the page',
+    'the %s export matches the CLI’s output and gets the same verdict as the live checker',
     async (format) => {
       const { app, until: played, state } = openAppHarness();
       app.actions.openFile(JSON.stringify(run));

@@ -5,7 +5,6 @@ import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import type { Storage } from '../../src/store/state/storage.ts';
 import * as workshop from '../../src/store/app/lazy-features.ts';
 
-/** A fake storage with a quota of `room` characters. */
 function storageOf(room = Infinity): Storage {
   const kept = new Map<string, string>();
   return {

@@ -36,7 +36,6 @@ const intervene = (time: number, ...interventions: UntimedIntervention[]): ToWor
   interventions,
 });
 
-/** A fake network on which the test resolves or rejects each fetch. */
 function wire() {
   const open: { readonly comes: () => void; readonly fails: () => void }[] = [];
   let fetches = 0;
@@ -144,7 +143,7 @@ describe('lazy-loading the full engine in the worker', () => {
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'intervened 1', 'frame 1']);
     });
 
-    test('when the worker holds the run from before the switch', async () => {
+    test('in a checkpoint that extends a run already loaded in the worker', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
@@ -153,7 +152,7 @@ describe('lazy-loading the full engine in the worker', () => {
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('through the redo stack when the worker holds the run', async () => {
+    test('in the redo stack of a checkpoint that extends a run already loaded in the worker', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });

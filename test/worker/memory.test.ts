@@ -1,4 +1,3 @@
-/** Tests that long runs share data structures instead of duplicating them, to bound memory. */
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/client/client.ts';

@@ -46,7 +46,7 @@ test('after concurrent writes in a partition, each writer’s value is stale bec
     { kind: 'heal', at: 5 * SECOND, fibres: APART },
   ]);
   expect(wrote.phone('meera').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
-  // Client Meera's write was acknowledged before client Kabir got his reply, yet the value he saw lacks it.
+  // Kabir's value is stale: it lacks client Meera's write, which was acknowledged before his reply.
   expect(wrote.phone('kabir').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
 });
 

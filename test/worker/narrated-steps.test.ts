@@ -19,8 +19,7 @@ test('stepping in presenter view ends at the run’s start or, going forward, on
   harness.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
   app.actions.play(false);
   settle();
-  // Stepping back stops at the client's reply, when the replicas still differ. Stepping forward then finds no further
-  // stop, and ends with all in agreement.
+  // The last stop is the client's reply, when replicas still differ. Stepping past it ends in agreement.
   expect(step(-1)).toBe(state().slice.phones[1]!.last!.finishedAt);
   expect(new Set(numbers()).size).toBe(2);
   expect(step(1)).toBe(null);

@@ -25,12 +25,11 @@ export function checkpointAt(run: Run, playhead = 0): RunCheckpoint {
   return { run, playhead, frontier: playhead, branches: [], undone: [] };
 }
 
-/** A host at the start of `run`. By default its wall clock stands still. */
+/** A `RunHost` at the start of `run`. By default its wall clock is frozen. */
 export function hostOf(run: Run, wallMs: () => number = () => 0): RunHost {
   return new RunHost(checkpointAt(run), { createSimulation, wallMs });
 }
 
-/** A wall clock that advances `stepMs` per read. */
 export function clockOf(stepMs: number): () => number {
   let now = 0;
   return () => (now += stepMs);

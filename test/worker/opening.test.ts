@@ -43,10 +43,7 @@ const atStep =
   (state: State): boolean =>
     state.openingStep === name;
 
-/**
- * Plays the guided intro until `stop` (by default its closing screen), confirming every prompt. Returns the steps
- * seen.
- */
+/** Plays the guided intro until `stop`, confirming every prompt. Returns the steps seen. */
 function playThrough(
   harness: AppHarness,
   stop: (state: State) => boolean = asks('doors'),
@@ -392,7 +389,7 @@ test(`the guided intro’s claims hold for ${SEEDS} seeds`, () => {
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // `exact` counts the seeds with a northern leader and a successful northern payment: about three in five.
+  // `exact` counts seeds where the north has the leader and its payment succeeds: about 60 % expected.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

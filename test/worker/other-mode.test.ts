@@ -45,10 +45,7 @@ function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
   expect(otherMode.metrics).toEqual(metricsAlone(other, otherMode.metrics.time, scenario.shown));
 }
 
-/**
- * Asserts for 60 frames that the other mode's chart data matches a real run under that mode, and finally that it has
- * caught up with the playhead.
- */
+/** Asserts for 60 frames that the other mode's chart data matches a real run, then that it has caught up. */
 function expectToFollow(harness: AppHarness, mode: Mode): void {
   let checked: State | undefined;
   for (let i = 0; i < 60; i++) {
@@ -79,7 +76,7 @@ describe('the chart line of the other mode', () => {
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
       expect(metricsOf(harness.state().slice)).toEqual(drawn);
-      // The two modes' chart lines swap at once, with no frame in which either is missing.
+      // After the mode switch, the previous mode's line must appear at once as the comparison line.
       if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
     },
   );

@@ -42,7 +42,7 @@ it('a cached run under another strategy continues as time advances, and restarts
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('a metric that names a strategy overrides only the run’s conflicting settings', () => {
+it('a metric measured under another strategy keeps the run’s settings that do not conflict with it', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];

@@ -5,7 +5,7 @@ import type { OperationRecord, Run } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-/** Reads within this margin of the cut or repair are skipped, as their replies may span the change. */
+/** Reads this close to the cut or heal are skipped, as they may span the change. */
 const PATIENCE = SECOND;
 const TURNS = [20, 40].map((at) => at * SECOND);
 

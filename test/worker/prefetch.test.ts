@@ -14,7 +14,7 @@ import type { AppHarnessOptions } from './app-harness.ts';
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/** Fake wall time per clock read, chosen to make the run slow enough that other modes are prefetched. */
+/** Fake wall time per clock read. It makes the run slow enough to trigger prefetching of other modes. */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -139,8 +139,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test('is never shown without the latest intervention, however late its worker replies', () => {
-    // Try a range of delays, so that one hits the gap between sending the intervention to the prefetching worker and
-    // its reply.
+    // Try several delays, so that one falls while the prefetching worker has yet to apply the intervention.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
       const { app, state, rest } = harness;
@@ -338,11 +337,14 @@ describe('limited prefetching', () => {
     ['of a run that takes no time', { lookMs: 0.01 }],
     ['within another page', { embedded: true }],
     ['on one core', { device: { hardwareConcurrency: 1 } }],
-  ])('prefetches only the mode that the charts compare with %s', (_, options) => {
-    const { rest, begun } = openAtRest(options);
-    rest();
-    expect(begun).toEqual(['cp', 'ap']);
-  });
+  ])(
+    'in the case “%s”, only the mode needed for the charts’ comparison line is prefetched',
+    (_, options) => {
+      const { rest, begun } = openAtRest(options);
+      rest();
+      expect(begun).toEqual(['cp', 'ap']);
+    },
+  );
 
   test('after switching to a third mode, reuses the previous mode’s run for the charts’ comparison line', () => {
     const { state, rest, choose, begun } = openAtRest({ lookMs: 0.01 });

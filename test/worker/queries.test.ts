@@ -27,7 +27,7 @@ test('reading a run’s event times incrementally gives the same result as readi
   }
 });
 
-test('the timeline can step to each leader change as a `decision` and each protocol event as an `event`', () => {
+test('the timeline can step by `decision` to each leader change and by `event` to each protocol event', () => {
   const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
   simulation.runUntil(6_000_000);
   const { notes } = simulation;
@@ -45,7 +45,7 @@ interface Search {
   readonly longest: number;
 }
 
-/** Searches for the next event of kind `by` after `from`. `back` is how far `from` is behind the latest played time. */
+/** Searches for the next event of kind `by` after `from`, in a run already played up to `from + back`. */
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
@@ -104,8 +104,7 @@ test('presenter view’s search for the next event ends exactly at its limit, ev
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // Confirm that the state changes within one simulation step (`STRIDE`) of `end`, so that a search that overshoots
-  // would fail this test.
+  // More replicas change just after `end`, so a search that overshoots it would fail this test.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

@@ -48,10 +48,7 @@ function latency(records: readonly OperationRecord[], read: boolean) {
   return { count: times.length, p50, p90, p99, max };
 }
 
-/**
- * Counts stale reads: those that missed a write which was newer than the version returned and was acknowledged
- * before the read began. `worst` is the longest such lag.
- */
+/** Counts reads that missed a newer write acknowledged before they began. `worst` is the longest lag. */
 function staleReads(records: readonly OperationRecord[]): { reads: number; worst: number } {
   const written = new Map<string, OperationRecord[]>();
   for (const one of records) {
@@ -123,7 +120,6 @@ for (const mode of ['cp', 'ap'] as const) {
     });
     const rows = answeredRows(en, { scenario, slice });
     expect(rows.map(({ answered, closed }) => [answered, closed])).toEqual(sides);
-    // Sanity check: the partition had the expected effect in each mode.
     const [[south, of], [north]] = sides as [[number, number], [number, number]];
     expect(north).toBeGreaterThan(100);
     if (mode === 'cp') expect(south).toBeLessThan(of / 4);

@@ -103,7 +103,7 @@ test('“Repair all” reports nothing to repair when the only fault is a storm 
   expect(harness.state().run.interventions).toHaveLength(1);
 });
 
-test('“Repair all” with a single fault shows that repair’s own notice', () => {
+test('“Repair all” with a single fault shows that fault’s specific repair notice', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.intervene({ kind: 'crash', host: 'worli' });

@@ -35,7 +35,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   ]);
   const again = simulation.flights(0).find(isSame)!;
   expect(again.sentAt).toBeGreaterThan(ms(2100));
-  // Successful heartbeats can move the retransmission earlier, so `sentAt` is re-read.
+  // Re-read `sentAt` each time: delivered heartbeats can bring the retransmission forward.
   while (again.sentAt >= simulation.now) simulation.runUntil(simulation.now + ms(1));
   const leaves = again.sentAt;
   const flying = takePicture(simulation).flights.filter((one) => isSame(one) && !one.died);

@@ -20,7 +20,7 @@ import {
   hashAt,
 } from './opening-run.ts';
 
-/** A wall clock that advances this much per read makes time budgets expire mid-work. */
+/** Wall time per clock read, large enough that the host's time budgets expire mid-work. */
 const NERVOUS_MS = 0.7;
 
 describe('stepping a run frame by frame', () => {
@@ -88,7 +88,7 @@ describe('stepping a run frame by frame', () => {
     expect(hashAt(host, 4_000_000)).toBe(simulated(checkpoint.run, 4_000_000).prefixHash());
   });
 
-  test('records interventions made one by one as the equivalent scripted run', () => {
+  test('produces the same run from interventions made one by one as from a script of them', () => {
     const host = hostOf(runWith('cp', []));
     for (const { at, ...intervention } of OPENING_INTERVENTIONS) {
       host.frame(at - 1, Infinity);

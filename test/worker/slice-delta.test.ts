@@ -159,8 +159,7 @@ test('under traffic, the receiver always has the full summary and only changes a
   for (const list of [violations, lostWrites]) expect(list.length).toBeGreaterThan(50);
   expect(meters.marks.length).toBe(operations.length);
   expect(meters.marks.some((mark) => (mark & MARK.stale) !== 0)).toBe(true);
-  // Each operation is sent twice (invoked, completed); each violation or lost write once, or twice if it is later
-  // updated.
+  // Each operation is sent twice (invoked, completed), and each violation or lost write at most twice.
   expect(sent).toBeLessThanOrEqual(
     2 * operations.length + 2 * (violations.length + lostWrites.length),
   );

@@ -4,7 +4,6 @@ import type { LazyFeatures } from '../../src/store/app/lazy-features.ts';
 import { ISLAND } from '../engine/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 
-/** Lazy features that finish loading only when the test calls `come`. */
 function delayedFeatures() {
   let here: LazyFeatures | null = null;
   let bring = (): void => undefined;
@@ -18,7 +17,7 @@ function delayedFeatures() {
     late: { now: () => here, load: () => coming },
     come: async () => {
       bring();
-      // Continues after the app's earlier waiters on the same promise have run.
+      // Resumes only after the app's own callbacks on this promise have run.
       await coming.then(() => undefined);
     },
   };
@@ -38,7 +37,7 @@ test('a saved run is not overwritten while lazy features are still loading', () 
   expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
 });
 
-test('a mode chosen while its code is still loading applies to the run as it is once loading ends', async () => {
+test('a mode chosen before its code has loaded is applied to the latest run once loading ends', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');

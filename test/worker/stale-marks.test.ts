@@ -5,7 +5,7 @@ import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../engine/runs.ts';
 
-/** The stale replicas at this time, and how many seconds each client's value has been stale. */
+/** Returns the stale replicas at `seconds`, and for how long each client's value has been stale. */
 function behind(mode: Mode, seconds: number) {
   const run = runOf({
     mode,
@@ -31,7 +31,7 @@ test('under AP, each side of a partition is marked stale because it lacks the ot
   expect(behind('ap', 3.9)).toEqual([['bkc', 'andheri', 'vashi'], { asha: null, ravi: 1 }]);
   const all = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
   expect(behind('ap', 7)).toEqual([all, { asha: 3, ravi: 3 }]);
-  // Last-write-wins discarded client Asha's payment, so only the balance that she saw is stale.
+  // After the heal, last-write-wins has discarded client Asha's payment, so only her balance is stale.
   expect(behind('ap', 20)).toEqual([[], { asha: 16, ravi: null }]);
 });
 

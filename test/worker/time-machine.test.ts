@@ -29,7 +29,7 @@ function partitionedRun(): AppHarness {
   return harness;
 }
 
-test('stepping seeks to violations and faults and reports the events there', () => {
+test('stepping jumps to the next violation or fault and reports the events at that time', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { slice, run } = harness.state();
@@ -172,7 +172,7 @@ test('undo after a restart does not restore the previous run’s interventions',
   expect(kinds()).toEqual([]);
 });
 
-test('undo creates a branch, which redo discards unless it was played', () => {
+test('undo creates a branch, which redo discards unless the user played it forward', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -217,7 +217,7 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
   expect(comparison?.here.contradictions).toBe(0);
   expect(comparison?.there.contradictions).toBe(1);
-  // `apart` is true while writes can still be lost: the sides accepted them and have not yet converged.
+  // `apart` is true while replicas have diverged, so that accepted writes may still be lost.
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
   actions.look(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
@@ -347,7 +347,7 @@ test('naming a branch while an intervention is pending loses no branch', () => {
     { id: 2, name: null },
   ];
   expect(harness.state().branches).toMatchObject(named);
-  // Fork again, which makes the worker send its own branch list, to check that the worker has the name too.
+  // Fork again so that the worker resends its branch list, which must include the name.
   actions.look(2_200_000);
   settle(harness);
   actions.intervene({ kind: 'crash', host: 'worli' });
@@ -366,7 +366,7 @@ test('moving an intervention while another is pending applies both', () => {
   expect(harness.state().run.interventions[0]).toEqual({ ...act, at: act.at - 100_000 });
 });
 
-test('a step requested while an intervention is pending runs after it', () => {
+test('a playback step requested while an intervention is pending runs after that intervention', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   actions.intervene({ kind: 'crash', host: 'bkc' });

@@ -60,7 +60,7 @@ describe('a fresh playground', () => {
     expect(state().scenario.crowd?.size).toBe(200);
   });
 
-  it('remembers that traffic was turned off when another scenario is opened, but only in the same tab', () => {
+  it('remembers across scenarios that traffic was turned off, but only in the same tab', () => {
     const { app, state, until, saved } = playground();
     app.actions.setTraffic('off');
     app.actions.openStage('india');
@@ -109,7 +109,7 @@ describe('the background clients’ wallets', () => {
       const run = runAt(scenarioName, level);
       const resolved = resolveScenario(run);
       if (!resolved.ok) throw new Error('the run does not resolve');
-      // Demand is steady, so a sample of about 2,000 payments gives its rate.
+      // Traffic is steady, so simulate only about 2,000 payments and extrapolate to the full run.
       const sampled = level === 'light' ? 130_000_000 : 8_000_000;
       const simulation = simulated(run, resolved.value.crowd!.start + sampled);
       const spent = new Map<string, number>();
@@ -126,7 +126,7 @@ describe('the background clients’ wallets', () => {
 
 describe('playback speed with traffic', () => {
   it.each(['mumbai', 'india'])(
-    'stays at 1× and gives each side of %s 20 requests within 5 s of a cut',
+    'stays at 1× after a cut in %s, so that each side gets 20 requests within 5 s',
     (scenarioName) => {
       const harness = playground(scenarioName);
       const { app, state } = harness;

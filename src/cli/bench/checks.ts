@@ -136,10 +136,7 @@ const LONG = 1_000_000;
 const WAITING = 1000;
 const HOLDS = 400_000;
 
-/**
- * Measures the online checker's time per event, relative to one pop and push on the event queue, and how much its heap
- * grows in a long run.
- */
+/** Measures the online checker's heap growth, and its time per event relative to an event queue pop and push. */
 function liveCost(): Record<string, number> {
   const events = [...clientEvents(SHORT)];
   const check = (): void => {

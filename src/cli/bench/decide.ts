@@ -1,7 +1,4 @@
-/**
- * Benchmark P20: times `decide` for three cities against the same runs made with the released engine, using one
- * `simulate --runs` per consistency level and failure.
- */
+/** Benchmark P20: times the `decide` command against equivalent `simulate --runs` calls on the released engine. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -19,7 +16,7 @@ const SHARED_LEVELS = DEFAULT_DECISION.levels.filter((level) => level !== 'SERIA
 const PRINT_CPU =
   "data:text/javascript,process.on('exit',()=>{const{user,system}=process.cpuUsage();console.error('cpu',user+system)})";
 
-/** Runs the commands one after another, and returns their wall-clock and CPU time in seconds. */
+/** Runs the commands in sequence; returns their wall-clock and CPU time in seconds. */
 function timed(tree: string, commands: readonly (readonly string[])[]) {
   const began = performance.now();
   let cpu = 0;

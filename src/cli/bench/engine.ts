@@ -21,7 +21,7 @@ function pendingIn(run: Run): number {
 
 type Guard = (engines: readonly Engine[]) => BenchRow;
 
-/** Defines a benchmark that compares the current engine with the released one. `engines` is [current, released]. */
+/** Defines a regression benchmark. `engines` is [current engine, released engine]. */
 const guard =
   (name: RowName, measure: Guard) =>
   async (root: string): Promise<BenchRow> => {
@@ -88,16 +88,10 @@ export const observationCost = guard('P5', (engines) => {
   });
 });
 
-/**
- * Cost of one message in etcd's Raft library under the same load, in units of one pop and push on our event queue.
- * Measured with Go; see the README.
- */
+/** Cost of a message in etcd's Raft library, in pop-and-push pairs on our event queue (see the README). */
 const ETCD_HOLDS = 40;
 
-/**
- * Counts only messages delivered between replicas, for a fair comparison with etcd's Raft library, which has no
- * client messages.
- */
+/** Counts messages between replicas only, because etcd's Raft library, our comparison, has no clients. */
 function betweenReplicas(run: Run): number {
   let count = 0;
   const counter = {

@@ -1,7 +1,4 @@
-/**
- * Benchmark P7: frame times in Chromium while a scenario with heavy traffic and a partition plays, both alone and as
- * three runs side by side.
- */
+/** Benchmark P7: frame times in Chromium for a busy, partitioned run, alone and three side by side. */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { measureImport } from './import.ts';

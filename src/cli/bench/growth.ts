@@ -16,18 +16,14 @@ const SMALL = 5000;
 const TIMES = 10;
 const ROUNDS = 3;
 
-/** Values of `--model`. `causal` is a different check of a register history. */
+/** Values of `--model`. `causal` checks a register history for causal consistency. */
 type Model = JudgedModel | 'causal';
 const MODELS: readonly Model[] = [...JUDGED_MODELS, 'causal'];
 const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' : model);
 
-/**
- * Generates an EDN history without this app's header line, so that `check` infers the initial values, as it does
- * for other tools' files.
- */
+/** Generates an EDN history without our header line, so that `check` must infer the initial values. */
 function textOf(model: JudgedModel, events: number, seed: number): string {
-  // Generate bank histories without lost replies: with many identical transfers of unknown outcome, the checker could
-  // not reach a verdict.
+  // Bank histories lose no replies: many identical transfers of unknown outcome would leave the check undecided.
   const history = historyOf(model, { events, seed, ...(model === 'bank' && { lost: 0 }) });
   return writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 }

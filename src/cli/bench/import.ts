@@ -1,7 +1,4 @@
-/**
- * Part of benchmark P7: checking an imported 20,000-line history runs in a worker and must cause no long task on the
- * main thread.
- */
+/** Part of benchmark P7: checking a 20,000-line history must cause no long task on the main thread. */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { runHistories } from '../../history-io/run-histories.ts';
@@ -13,7 +10,7 @@ import { waitUntilIdle, openLink } from './playground.ts';
 const LINES = 20_000;
 
 export interface ImportTimings {
-  /** Milliseconds from dropping the file to the verdict. */
+  /** Time from dropping the file on the page until the check's result appears. */
   readonly tookMs: number;
   /** Durations of the main-thread tasks that took over 50 ms. */
   readonly tasks: readonly number[];

@@ -9,10 +9,7 @@ import { measuredRow, notMeasured } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
-/**
- * Simulated time at which to measure the heap with both workers alive: soon after it, the page stops the one that
- * simulates a second consistency mode.
- */
+/** Simulated time at which to measure the heap, shortly before the page stops its second worker. */
 const BOTH_UNTIL = 130_000_000;
 
 /** Heap usage in bytes: JS objects, array buffers and browser objects such as DOM nodes. */

@@ -55,16 +55,13 @@ class SwitchCase {
 interface SwitchTiming {
   readonly toggleMs: number;
   readonly ms: number;
-  /** Chart updates per second between the click and the paint of the run in the new mode. */
+  /** Chart updates per second while the page switches to the new consistency mode. */
   readonly fills: number;
 }
 
 const radioOf = (mode: Mode): string => `input[type=radio][value=${mode}]`;
 
-/**
- * Page script that times the next click. It detects a paint by posting a message from an animation frame, which
- * arrives after that frame is painted.
- */
+/** Page script that times the next click. A message posted from an animation frame arrives after the paint. */
 const timing = (
   mode: Mode,
   hash: string,

@@ -35,7 +35,7 @@ export function partitioned(run: Run, from: Micros, until: Micros): Run {
   return { ...run, interventions: [...interventions] };
 }
 
-/** Page script that tracks whether the workers are still busy. `awaited` holds those from which a response is due. */
+/** Page script that tracks whether workers are busy. `awaited` holds those that have yet to respond. */
 const TRACK_WORKERS = `window.heardMs = Infinity;
   window.awaited = new Set();
   window.Worker = class extends Worker {

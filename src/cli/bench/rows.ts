@@ -17,10 +17,7 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/**
- * The performance target of each benchmark. For P1, P3, P5 and P14, which are compared with the released engine
- * instead, it is that engine's worst recorded result.
- */
+/** Each benchmark's target. For the regression benchmarks (P1, P3, P5, P14), the released engine's worst result. */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),
@@ -99,7 +96,7 @@ export function measuredRow(
 /** Maximum slowdown, relative to the released engine, that a regression benchmark tolerates. */
 const SLOWER_AT_MOST = 1.1;
 
-/** Judges a measurement against `baseline`, the released engine's result in the same run. */
+/** Compares `value` with `baseline`, the released engine's result measured alongside it. */
 export function guardedRow(
   name: RowName,
   value: number,
@@ -130,7 +127,6 @@ export function median(values: readonly number[]): number {
 
 const wallMs = (): number => performance.now();
 
-/** Times one call in milliseconds, by default on the wall clock. */
 export function timed(work: () => void, clock = wallMs): number {
   const startedAt = clock();
   work();
@@ -143,10 +139,7 @@ const WARM_UPS = 40;
 /** A round counts as a speedup only below this fraction of the best time; smaller gains are noise. */
 const SPEEDUP_THRESHOLD = 0.95;
 
-/**
- * Runs all the functions until none gets faster, so that results do not depend on how often the JIT has recompiled
- * them. Returns the number of rounds.
- */
+/** Runs the functions until none gets faster, so that the JIT has settled. Returns the number of rounds. */
 export function warmUp(contestants: readonly (() => void)[]): number {
   const best = contestants.map(() => Infinity);
   let rounds = 0;

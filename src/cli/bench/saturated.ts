@@ -12,10 +12,7 @@ export function freshRun(scenario: Run['scenario'], mode: Mode): Run {
   };
 }
 
-/**
- * Simulates a run to its end with trace, history, checker and metrics on. The event log is off, as in other CLI
- * batches, because only the UI needs it.
- */
+/** Simulates a run to its end with everything on except the event log, which only the UI needs. */
 export function runToEnd(run: Run): ReturnType<typeof createSimulation> {
   const simulation = createSimulation(run, { chronicle: false });
   simulation.runUntil(simulation.scenario.duration);

@@ -17,7 +17,7 @@ const END: Micros = LIMITS.played;
 const HEARTBEAT: Micros = 18_900;
 const EVENTS = 1_000_000;
 const SEEKS = 200;
-/** Enough rounds that one garbage collection cannot decide the result, as it can with three. */
+/** With only three rounds, a single garbage collection could skew the result. */
 const ROUNDS = 11;
 const OVERHEAD_MAX = 0.1;
 const HEAP_MAX_MB = 150;
@@ -42,15 +42,11 @@ function seekTargets(): readonly Micros[] {
 function hosted(): RunHost {
   const checkpoint = { run: RUN, playhead: END, frontier: END, branches: [], undone: [] };
   const host = new RunHost(checkpoint, { createSimulation, wallMs: () => performance.now() });
-  // Simulate only up to `END`; no seek goes further.
   while (host.ahead.now < END) host.work(8);
   return host;
 }
 
-/**
- * Simulates the same run in the same time steps without saving keyframes, as the baseline for the cost of saving
- * them.
- */
+/** Simulates the run without saving keyframes, to compare with the time that saving them takes. */
 function unrecorded(): void {
   const simulation = createSimulation(RUN);
   while (simulation.now < END) simulation.runUntil(simulation.now + STRIDE);

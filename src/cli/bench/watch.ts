@@ -38,7 +38,6 @@ export function pollPage(page: Page, expression: string, timeoutMs: number): Pro
 
 /** Profiles the page for `seconds`. The page must have been opened with `COUNT_COMMITS`. */
 export async function watch(page: Page, seconds: number): Promise<PageProfile> {
-  // Let the newly opened page settle for a second.
   await page.evaluate(watchFor(1));
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');

@@ -7,7 +7,6 @@ import { hashIntegers, hashText32, mix32 } from './hash.ts';
 import type { Stamp } from './stamp.ts';
 
 export const BRANCHES = 4;
-/** Depth of the leaves; the root is at depth 0. */
 export const LEAF_DEPTH = 3;
 const LEAVES = BRANCHES ** LEAF_DEPTH;
 

@@ -25,7 +25,7 @@ export function dominates(a: VersionVector, b: VersionVector): boolean {
   return true;
 }
 
-/** Causal order of `a` relative to `b`; 'after' means that `a` descends from `b`. */
+/** Causal order of `a` relative to `b`: 'after' means `a` descends from `b`. */
 export function compare(a: VersionVector, b: VersionVector): Causality {
   const knowsB = dominates(a, b);
   const knownToB = dominates(b, a);

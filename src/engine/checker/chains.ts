@@ -9,10 +9,7 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /**
-   * Edges proving that `version` took effect: the chain of updates that leads from it to a version that a client
-   * observed.
-   */
+  /** Edges proving that `version` took effect: the updates leading from it to a version that a client saw. */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
@@ -26,10 +23,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /**
-   * For a violation's proof: the edges along the update chain `block` that connect `version`, `block.fVersion` and
-   * `block.sVersion`.
-   */
+  /** The edges of update chain `block` that link `version` to the block's `fVersion` and `sVersion`. */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
     const edges: EvidenceEdge[] = [];
@@ -42,10 +36,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /**
-   * The newest version (as its `Cluster`) written at or after event `since` and known to have taken effect before
-   * event `call`.
-   */
+  /** The newest version written at or after event `since` that is known to precede event `call`. */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;
     for (const cluster of this.values()) {

@@ -1,7 +1,4 @@
-/**
- * Explains a violation as a cycle: one operation must come both after and before another (the form of Elle's
- * explanations, VLDB 2020).
- */
+/** Explains a violation as a cycle: an operation must come both before and after another (Elle, VLDB 2020). */
 import type { OperationRecord } from '../history/history.ts';
 import type { RecordedOperation } from '../history/recorded.ts';
 import { INITIAL } from '../model.ts';
@@ -18,19 +15,12 @@ export interface OrderCycle {
 }
 
 export interface Explained {
-  /**
-   * The operations involved. If `contradiction` is set, it shows that the first must come both after and before
-   * the second.
-   */
+  /** The operations involved. `contradiction`, if set, orders the first both before and after the second. */
   readonly operations: readonly OperationId[];
-  /**
-   * The ordering cycle, as indices into `operations`. Null for a read of a value that was never written, or if no short
-   * cycle was found.
-   */
+  /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
 }
 
-/** Maximum number of operations to examine when explaining a violation. */
 const MOST_MEMBERS = 64;
 
 export function explainViolation(
@@ -113,10 +103,7 @@ function asRecorded(
   };
 }
 
-/**
- * Finds a cycle, preferably through `wanted`. Otherwise prefers to start at an operation that saw an overwritten
- * value. Returns null if there is no cycle.
- */
+/** Finds a cycle, preferably starting at operation `wanted` or else at a stale read. Null if there is none. */
 export function contradictionOf(edges: readonly Because[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);
   if (own) return own;

@@ -14,7 +14,7 @@ function violation(
   versions: readonly VersionId[],
   edges: readonly EvidenceEdge[],
 ): Violation {
-  // Id 0 is not a real operation: it stands for the initial value or for a version that the checker has discarded.
+  // Drop self-edges and edges into id 0, which stands for the initial value or a discarded version.
   const real = edges.filter(([from, to]) => from !== to && to !== 0);
   const operations = new Set([...real.flatMap(([from, to]) => [from, to]), event.operation]);
   operations.delete(INITIAL);
@@ -32,10 +32,7 @@ function violation(
   };
 }
 
-/**
- * Violation: a read returned a value that was not yet written or whose write failed. The `shown` edges lead to the
- * operations that observed the value.
- */
+/** Violation: a read returned a value whose write failed or had not begun. `shown` proves it was seen. */
 export function thinAir(
   event: HistoryEvent,
   version: VersionId,
@@ -113,7 +110,7 @@ export function blockConflict(
   );
 }
 
-/** Reads-from edges to an update chain's first operation to complete (`fOp`) and last to be invoked (`sOp`). */
+/** Reads-from edges into an update chain's first-completed (`fOp`) and last-invoked (`sOp`) operations. */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
@@ -121,10 +118,7 @@ function endsOf(block: Block): EvidenceEdge[] {
   ];
 }
 
-/**
- * Builds the violation for a read of a version already known to be overwritten. `shown` holds the edges proving that
- * the overwrite took effect.
- */
+/** Violation: a read of a version known to be overwritten. The `shown` edges prove the overwrite. */
 export function readOfRetired(
   event: HistoryEvent,
   version: VersionId,
@@ -149,10 +143,7 @@ export function readOfRetired(
   );
 }
 
-/**
- * Builds the violation for any other ordering conflict between two versions. `shown` holds the edges proving that
- * version `other` took effect.
- */
+/** Violation: any other ordering conflict of two versions. The `shown` edges prove that `other` took effect. */
 export function disorder(
   event: HistoryEvent,
   version: VersionId,

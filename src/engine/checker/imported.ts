@@ -11,7 +11,6 @@ import type { Operation, OperationId, VersionId } from '../model.ts';
 import { registerEffectOf } from './search/registers.ts';
 
 export interface ImportedRecords {
-  /** One record per recorded operation, in the same order. */
   readonly records: readonly OperationRecord[];
   /** Number of results that the records cannot express, such as reads with an ambiguous writer. */
   readonly undecided: number;

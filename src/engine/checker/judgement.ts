@@ -6,14 +6,9 @@ export interface JudgedEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /**
-   * For an edge that orders two writes: the operation that proves the order, by running after `from` yet reading the
-   * value of `to`.
-   */
+  /** For an edge between two writes: the operation that ran after `from` yet read the value of `to`. */
   readonly reader?: number;
-  /**
-   * For an edge from a read to a later write: the operation that wrote the value which `from` read and `to` overwrote.
-   */
+  /** For an edge from a read to a write: the writer of the value that `from` read and `to` overwrote. */
   readonly replaced?: number;
 }
 
@@ -32,16 +27,13 @@ export interface Witness {
 
 export interface Judgement {
   readonly model: RecordedModel;
-  /** `unknown` means that the step budget ran out; it must not be treated as `ok`. */
+  /** `unknown` means that the search ran out of budget; never treat it as `ok`. */
   readonly verdict: Verdict;
   readonly operations: number;
-  /**
-   * Index of the first event that makes the history non-linearizable. Null if there is no violation or the budget
-   * ran out before the event was found.
-   */
+  /** Index of the first event that breaks linearizability. Null if there is none or the search gave up. */
   readonly firstBad: number | null;
-  /** Null if there is no violation, no witness was requested, or it would take hundreds of operations. */
+  /** A minimal counterexample. Null if there is no violation, or it was not requested or is too large. */
   readonly witness: Witness | null;
-  /** Search steps used, the unit of the budget. */
+  /** How much of the search budget was used. */
   readonly steps: number;
 }

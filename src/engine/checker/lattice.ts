@@ -1,7 +1,4 @@
-/**
- * Which consistency model implies which, and which models stay available under a partition (Bailis et al., HAT, VLDB
- * 2014).
- */
+/** Which consistency model implies which, and which stay available in a partition (Bailis et al., VLDB 2014). */
 import type { Guarantee, Verdict } from './verdict.ts';
 
 /** The consistency models, topologically sorted by implication, strongest first. */
@@ -65,7 +62,7 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
   'causal-convergence': 'sticky',
   'weak-causal': 'sticky',
   pram: 'sticky',
-  // Read atomic includes session order here, so a client must stay with a replica that has its last transaction.
+  // Sticky, because a client must see its own last transaction and so stay with a replica that has it.
   'read-atomic': 'sticky',
   'read-your-writes': 'sticky',
   'read-committed': 'total',
@@ -83,7 +80,7 @@ export function impliedBy(model: ConsistencyModel): readonly ConsistencyModel[] 
   return [...all];
 }
 
-/** True if every model that holds also has an `ok` verdict for all weaker models. */
+/** True if, whenever a model is `ok`, all the weaker models are `ok` too. */
 export function isConsistent(verdicts: Readonly<Record<ConsistencyModel, Verdict>>): boolean {
   return CONSISTENCY_MODELS.every(
     (model) =>

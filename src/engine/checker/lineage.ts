@@ -20,9 +20,8 @@ class Node {
   readonly jump: Node;
   readonly root: Node;
   /**
-   * The top of this node's path, where the tree is split into paths along first children. Within a path the deeper node
-   * descends from the shallower, which speeds up `isAncestorOf`. Cloned checkers share nodes, so one may end another's
-   * path early, which is harmless.
+   * Top of the unbranched path that contains this node, so that `isAncestorOf` can skip whole paths. Only a first child
+   * extends its parent's path; a first child added by a cloned checker just shortens a path, harmlessly.
    */
   readonly line: Node;
   private isCarriedOn = false;
@@ -49,7 +48,7 @@ class Node {
   }
 }
 
-/** The jump pointer for a child of `parent`: two consecutive jumps of equal length merge into one. */
+/** Skew-binary jump pointer for a child of `parent`: spans the next two jumps if they are equally long. */
 function jumpFrom(parent: Node): Node {
   const { jump, depth } = parent;
   return depth - jump.depth === jump.depth - jump.jump.depth ? jump.jump : parent;
@@ -57,7 +56,7 @@ function jumpFrom(parent: Node): Node {
 
 export class Lineage {
   private nodes = new ByOperation<Node>();
-  /** Trees whose root's parent is not yet known: root version to its descendants, parents first. */
+  /** Trees whose root has no known parent yet: each root's descendants, listed parents first. */
   private detached = new Map<VersionId, VersionId[]>();
 
   /** Records that `version` was derived from `parent`. Later calls for the same version are ignored. */
@@ -79,7 +78,7 @@ export class Lineage {
     waiting.forEach((each, i) => this.addChild(each, parents[i]!));
   }
 
-  /** The known relation of `a` to `b`. The initial version is an ancestor of every version. */
+  /** How `a` is related to `b`, as far as is known. The initial version is an ancestor of all others. */
   kinship(a: VersionId, b: VersionId): Kinship {
     if (a === b) return 'same';
     if (a === INITIAL) return 'ancestor';

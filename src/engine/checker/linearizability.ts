@@ -13,10 +13,7 @@ export class LinearizabilityChecker {
   private violated = false;
   private readonly midway: boolean;
 
-  /**
-   * `midway` means that checking starts mid-run, at a switch of consistency mode, and only sees operations invoked
-   * after the switch.
-   */
+  /** `midway`: checking starts at a consistency mode switch and sees only the operations invoked after it. */
   constructor(midway = false) {
     this.midway = midway;
   }
@@ -34,7 +31,6 @@ export class LinearizabilityChecker {
     return found;
   }
 
-  /** The verdict so far. `violated` is permanent. */
   verdict(): Verdict {
     return this.violated ? 'violated' : 'ok';
   }

@@ -41,7 +41,7 @@ export interface ModelResult {
   readonly basis: 'values' | 'state';
   /** Number of reads (or writes, for convergence) that tested the model. At 0, `ok` is vacuous. */
   readonly checked: number;
-  /** History indices of the operations that show a violation. `proof` is set for ordering violations. */
+  /** History indices of the operations that show a violation. `proof` is set if they cannot be ordered. */
   readonly operations: readonly number[];
   readonly proof: ModelProof | null;
 }
@@ -50,13 +50,12 @@ export interface ModelReport {
   readonly rungs: Readonly<Record<ConsistencyModel, ModelResult>>;
   readonly counts: {
     readonly operations: number;
-    /** Completed operations that report the version they observed. */
+    /** Number of completed operations that report the version they observed. */
     readonly reads: number;
-    /** Overlapping pairs of operations on the same key, at least one of them a write. */
+    /** Number of pairs of overlapping operations on one key that include a write. */
     readonly concurrent: number;
     readonly pending: number;
   };
-  /** The greatest staleness of any read. */
   readonly worst: Staleness;
 }
 
@@ -148,7 +147,7 @@ function judged(
   ): ModelResult => {
     const operations = found.proof?.operations ?? [];
     const all = { why: null, basis: 'values', checked: reads, operations, proof: null } as const;
-    // If some reads could not be attributed, `ok` is downgraded to `unknown`.
+    // Downgrade `ok` to `unknown` if some reads have an ambiguous writer.
     const open = { verdict: 'unknown', why: 'undecided' } as const;
     return { ...all, ...found, ...(exact || found.verdict !== 'ok' ? {} : open) };
   };
@@ -220,7 +219,7 @@ function agreement(
   return { eventual, 'strong-eventual': notApplicable };
 }
 
-/** Resolves unknown verdicts from violated weaker models and satisfied stronger ones. */
+/** Resolves `unknown` results: a model is violated if a weaker one is, and holds if a stronger one does. */
 function propagateVerdicts(
   results: Record<ConsistencyModel, ModelResult>,
 ): Record<ConsistencyModel, ModelResult> {
@@ -248,8 +247,7 @@ class HistoryReplay {
   constructor(records: readonly OperationRecord[]) {
     this.records = records;
     this.places = new Map(records.map(({ id }, place) => [id, place]));
-    // `eventsOf` returns a sparse array, with holes for events that carry no information. `filter` removes the
-    // holes.
+    // `filter` removes the holes that `eventsOf` leaves for events that carry no information.
     this.events = eventsOf(records).filter(() => true);
   }
 
@@ -276,7 +274,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. If `hold` says that they are known to hold, only counts the reads that they cover. */
+  /** Checks the session guarantees. If `hold` is true they are known to hold, so it only counts the reads. */
   sessions(
     models: WeakModels,
     hold: boolean,
@@ -303,7 +301,7 @@ class HistoryReplay {
     return models.proofOfOld(this.place(blame), from, this.place(expected));
   }
 
-  /** Orders two versions written by the same client, provided the earlier write was acknowledged. */
+  /** Compares two versions by one client (negative: `a` is older). Undefined unless the earlier was acknowledged. */
   private readonly isOlder = (a: VersionId, b: VersionId): number | undefined => {
     if (clientOf(a) !== clientOf(b)) return undefined;
     const earlier = this.lookup(Math.min(a, b));

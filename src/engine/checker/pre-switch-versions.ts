@@ -6,7 +6,7 @@ import { clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 
 export class PreSwitchVersions {
-  /** Each client's first version after the switch. The client's lower versions predate the switch. */
+  /** Each client's first version written after the mode switch. Its lower version ids predate the switch. */
   private readonly first = new Map<ClientId, VersionId>();
   private readonly seen = new Set<VersionId>();
 
@@ -15,7 +15,7 @@ export class PreSwitchVersions {
     if (!this.first.has(client)) this.first.set(client, version);
   }
 
-  /** True the first time a version from before the switch is observed. */
+  /** True if `version` predates the mode switch and has not been observed before. */
   appears(version: VersionId): boolean {
     const first = this.first.get(clientOf(version)) ?? Infinity;
     if (version >= first || this.seen.has(version)) return false;

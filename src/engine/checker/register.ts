@@ -34,7 +34,7 @@ export class RegisterChecker {
   private retired = new RetiredVersions();
   private epoch = 0;
   private resetAt = -1;
-  /** The register's value at the last reset (null until known), and the operation that revealed it. */
+  /** The register's value when the checker last restarted (null until known), and the operation that revealed it. */
   private initial: VersionId | null = INITIAL;
   private initialShownBy: OperationId = INITIAL;
   private sweepAt = 4;
@@ -52,7 +52,7 @@ export class RegisterChecker {
       this.onInvoke(event);
       return null;
     }
-    // A version's id is the id of the operation that wrote it (model.ts).
+    // Look up the version that this operation wrote: it has the same id as the operation.
     const own = this.clusters.get(event.operation);
     const call = own ? own.call : this.reads.get(event.operation);
     if (call === undefined) throw new Error(`event ${event.index} completes nothing`);
@@ -121,10 +121,7 @@ export class RegisterChecker {
     );
   }
 
-  /**
-   * Fast path for the usual update, which extends the end of a version chain and whose new version nobody has read yet.
-   * The checks in `observe` and `glue` cannot fail then.
-   */
+  /** Fast path for an update that extends a chain and has no readers yet, so that no check can fail. */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
     own.f = event.index;
@@ -176,10 +173,7 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /**
-   * Records that the update which wrote version `behind` had read version `seen`, so `behind` must directly follow
-   * `seen`.
-   */
+  /** Records that the update which wrote `behind` read version `seen`, so no version lies between the two. */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -228,10 +222,7 @@ export class RegisterChecker {
     return null;
   }
 
-  /**
-   * Starts a new block (chain of versions) for a version observed for the first time. A version written by a CAS
-   * is also chained directly after the one the CAS expected.
-   */
+  /** Starts a block (version chain) for a newly observed version, and links a CAS to its expected version. */
   private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
     if (cluster.block !== 0) return null;
     cluster.block = ++this.blockCount;
@@ -258,8 +249,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the record (`Cluster`) of a version that an operation returned. Returns a violation if the version cannot
-   * have been current, or null if both predate the checker's last reset.
+   * Looks up the `version` that an operation returned. Returns a violation if it cannot have been current, or null if
+   * the version and the operation both predate the checker's last reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
@@ -267,8 +258,7 @@ export class RegisterChecker {
     if (this.preSwitch?.appears(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // Record the version as overwritten (retired); otherwise its next reader would be reported as reading a
-        // value that was never written.
+        // Mark the version as overwritten, so that its next read is reported as stale, not as never written.
         const proof = supersededBy(newer);
         const fOp = event.operation;
         const retiredVersion = {
@@ -376,10 +366,7 @@ export class RegisterChecker {
     this.blocks.delete(block.id);
   }
 
-  /**
-   * Discards (retires) the versions at the start of a chain that are known to have been overwritten before event
-   * `horizon`.
-   */
+  /** Discards the versions at the start of a chain that were certainly overwritten before event `horizon`. */
   private dropFront(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.f >= horizon) {

@@ -8,13 +8,9 @@ import type { Cluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
-  /**
-   * The checker's epoch when the version was retired. The checker resets after each violation, which starts a new
-   * epoch and voids earlier proofs.
-   */
+  /** The checker's epoch at retirement. Each violation starts a new epoch, which voids earlier proofs. */
   readonly epoch: number;
   readonly failed: boolean;
-  /** The next version in the update chain, or null. */
   readonly next: VersionId | null;
   /** The first operation that returned this version; 0 if none did. */
   readonly fOp: OperationId;
@@ -44,10 +40,7 @@ export const LONG_AGO = -1;
 const ROW = 128;
 const ROWS = 4;
 
-/**
- * Builds the proof that an older version is obsolete from a newer version and the first operation that observed
- * the newer one.
- */
+/** Uses this newer version, and the first operation that saw it, as proof that an older one was overwritten. */
 export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProof => ({
   ...NO_PROOF,
   newer: version,
@@ -56,10 +49,7 @@ export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProo
 });
 
 export class RetiredVersions {
-  /**
-   * The batch of retired versions being filled, in retirement order. Inserts far outnumber lookups, so a list
-   * beats a map.
-   */
+  /** The latest batch of retired versions, in order. A list, not a map, because lookups are rare. */
   private currentRow: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];

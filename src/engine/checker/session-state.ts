@@ -5,22 +5,16 @@
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
-/** A lower bound for a session's reads: a version read or written by this session or one it depends on. */
+/** A session's reads must be no older than this version, which it or a session it depends on read or wrote. */
 export interface Floor {
   readonly version: VersionId;
-  /**
-   * The other session's write that this session read, and so inherited this bound from; null if the bound comes from
-   * its own operation.
-   */
+  /** If this bound was inherited by reading another session's write, that write; otherwise null. */
   readonly via: VersionId | null;
   /** Links to another lower bound on the same key, kept because its version is concurrent with this one. */
   readonly beside: Floor | undefined;
 }
 
-/**
- * How one version compares with another. Both `values` and `versions` mean older: proven by the clients' replies, or by
- * the servers' version order.
- */
+/** `values` and `versions` both mean older, as proven by clients' replies or by the servers' version order. */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
 
@@ -75,16 +69,10 @@ export class GuaranteeState {
 const linked = (beside: Floor | undefined, floor: Floor): Floor =>
   floor.beside === beside ? floor : { version: floor.version, via: floor.via, beside };
 
-/**
- * The versions that a session has read and written, in order. Packed as numbers, because objects would make up
- * much of a long run's heap and slow down the GC.
- */
+/** A session's reads and writes, in order. Packed as numbers, because objects would slow the GC in long runs. */
 class AccessLog {
   length = 0;
-  /**
-   * Pairs of (version, 2 * key + 1 if a write). Clones share this append-only array, and each reads only up to its
-   * own `length`.
-   */
+  /** Pairs of (version, 2 * key + isWrite). Append-only and shared by clones; each reads up to its own `length`. */
   private numbers: number[] = [];
 
   push(key: number, version: VersionId, wrote: boolean): void {
@@ -112,10 +100,10 @@ class AccessLog {
 
 export class SessionState {
   accesses = new AccessLog();
-  /** By client: how many of that client's first reads and writes causally precede this session (a version vector). */
+  /** Version vector: for each client, how many of its reads and writes causally precede this session. */
   known: number[] = [];
   readonly duties: Readonly<Record<Guarantee, GuaranteeState>>;
-  /** The per-guarantee states in `duties` as an array, because every read is checked against all of them. */
+  /** The values of `duties` as an array, for fast iteration on every read. */
   readonly allDuties: readonly GuaranteeState[];
 
   constructor(duties = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {

@@ -129,10 +129,7 @@ export class SessionChecker {
     session.accesses.push(key, version, true);
   }
 
-  /**
-   * When a session reads `write`, everything that its author had read or written before becomes a lower bound for this
-   * session too.
-   */
+  /** After a session reads `write`, its reads must be no older than what the write's author had read or written. */
   private learn(session: SessionState, client: ClientId, write: VersionId): void {
     const author = clientOf(write);
     if (write === INITIAL || author === client || client >= this.readers) return;

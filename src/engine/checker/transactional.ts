@@ -18,21 +18,14 @@ import type { RecordedTransaction } from './steps.ts';
 export interface IsolationJudgement extends Judgement {
   /** Set if the verdict is unknown because reads have ambiguous writers, not because the budget ran out. */
   readonly why?: 'undecided';
-  /** Non-cycle anomalies first, then cycles, shortest first. */
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /**
-   * Set if `holds` is only an upper bound: no anomaly rules that isolation level out, but no valid order was found for
-   * it either.
-   */
+  /** Set if the isolation level in `holds` is neither ruled out by an anomaly nor proven by a valid order. */
   readonly isUnproven?: true;
 }
 
-/**
- * The first violating event is located only in histories of up to this many operations, and within `STEPS_TO_DATE`
- * search steps.
- */
+/** Limits on locating the first violating event: operations in the history, and search steps. */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
 /** Search budget for a weaker isolation level: steps per transaction, plus a base amount. */
@@ -48,7 +41,7 @@ const recordsOf = (
 ) =>
   model === 'list-append' ? new Lists(transactions, init) : new RwRegisters(transactions, init);
 
-/** Checks strict serializability, as Jepsen does. The result's `holds` is the strongest isolation level not ruled out. */
+/** Checks strict serializability, as Jepsen does, and reports the strongest isolation level not ruled out. */
 export function judgeIsolation(
   history: RecordedHistory,
   options: JudgeOptions = {},
@@ -93,10 +86,7 @@ export function judgeIsolation(
   return { ...searched, ...(searched.verdict === 'ok' ? { holds } : strongestLevel(ISOLATION[1])) };
 }
 
-/**
- * The strongest isolation level, from `most` down, that some order of the writes satisfies. This needs a search,
- * because register reads do not reveal the write order.
- */
+/** Searches for the strongest isolation level, at most `most`, that some order of the writes satisfies. */
 function strongestSatisfied(
   transactions: readonly RecordedTransaction[],
   init: unknown,
@@ -131,8 +121,7 @@ function firstBadOf(
     return hasAnomaly(known, recordsOf(history, known));
   });
   if (isWhole) return firstBad;
-  // The dependency graph is incomplete and may have missed an earlier violation, so run the full search on the events
-  // before this one.
+  // The dependency graph is incomplete and may miss an earlier violation, so search the earlier events fully.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: STEPS_TO_DATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;

@@ -1,6 +1,6 @@
 import type { ClientId, Key, Micros, OperationId, VersionId } from '../model.ts';
 
-/** `unknown` is a verdict of its own and must never be displayed as a pass. */
+/** The result of a check. `unknown` must never be displayed as a pass. */
 export type Verdict = 'ok' | 'violated' | 'unknown';
 
 export type EdgeWhy = 'real-time' | 'reads-from' | 'session' | 'overwrite' | 'update';
@@ -58,13 +58,13 @@ export interface SessionViolation {
   readonly basis: 'values' | 'versions';
 }
 
-/** A session's status per guarantee. `unknown` means nothing was checked yet or a read was undecided. */
+/** A session's status per guarantee. `unknown`: no read was checked, or a read's version could not be ordered. */
 export type SessionStatus = Readonly<
   Record<
     Guarantee,
     {
       readonly verdict: Verdict;
-      /** Number of reads that the guarantee constrained, and how many of those were undecided or violated it. */
+      /** Number of reads checked against the guarantee, and how many were inconclusive or violated it. */
       readonly checked: number;
       readonly undecided: number;
       readonly violations: number;

@@ -19,7 +19,6 @@ export interface Cluster {
   readonly call: number;
   /** The write's outcome. An `unknown` write may take effect at any later time, or never. */
   write: 'open' | 'ok' | 'unknown';
-  /** Adjacent versions in the update chain. */
   previous: VersionId | null;
   next: VersionId | null;
   /** For a CAS, its expected version. The two are chained once the new version is observed. */
@@ -61,7 +60,7 @@ export const initialCluster = (version: VersionId, block: number): Cluster => ({
   sOp: version,
 });
 
-/** Creates the cluster of a still unobserved write invoked at `call`. */
+/** Creates the record (`Cluster`) of a write that no operation has observed yet. */
 export function unseen(
   version: VersionId,
   call: number,

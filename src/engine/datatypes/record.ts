@@ -14,7 +14,6 @@ import type {
 import type { FlowTable } from './flow/table.ts';
 
 export type DisplayValue =
-  /** A list of user-supplied strings or numbers. */
   | { readonly as: 'list'; readonly items: readonly string[] }
   /** Conflicting versions (siblings), one per item. `all` is the union of their elements. */
   | {
@@ -22,7 +21,6 @@ export type DisplayValue =
       readonly items: readonly string[];
       readonly all: readonly string[];
     }
-  /** A text, split into at least one line. */
   | { readonly as: 'lines'; readonly items: readonly string[] };
 
 export interface ActionSpec {
@@ -39,8 +37,8 @@ export interface ActField {
 
 export interface ChangeContext {
   /**
-   * The id under which the change is recorded: the replica making it or, under Raft, an id for the leader's term. Each
-   * id has seen all its own earlier changes.
+   * The change's author: the replica's id or, under Raft, an id for the leader's term. An author has seen all its own
+   * earlier changes.
    */
   readonly replica: ReplicaId;
   /** Number of replicas. Absent under a replicated log, which acts for all of them. */
@@ -51,10 +49,7 @@ export interface ChangeContext {
   readonly shown?: Content;
   /** The replica's clock. Absent under a replicated log. */
   readonly now?: Micros;
-  /**
-   * If the data type sets `needsOthers`: each other replica's content as known here, or null. Absent under a
-   * replicated log.
-   */
+  /** Each other replica's last known content, or null. Set if `needsOthers`, except under a replicated log. */
   readonly others?: readonly (Content | null)[];
 }
 
@@ -96,15 +91,15 @@ export interface Call {
   readonly service: string;
   readonly key: Key;
   readonly change: Change;
-  /** The stage of the multi-step payment that makes the call. Timeout and backoff restart in the next stage. */
+  /** The payment stage that makes this call. Timeout and backoff restart with each stage. */
   readonly stage: string;
   /** Backoff between attempts; the last pause repeats. */
   readonly pauses: readonly Micros[];
   /** Time before the stage's first attempt. */
   readonly delay?: Micros;
-  /** Do not try the nearest replica first, because it has not been answering. */
+  /** If true, skip the nearest replica at first, because it has not been answering. */
   readonly elsewhere?: boolean;
-  /** Timeout after which the calling key is told that the call went unanswered. */
+  /** Timeout after which the call is reported to the caller as unanswered. */
   readonly patience?: Micros;
 }
 
@@ -122,17 +117,14 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/**
- * The reason why a limit blocked a change. Such a request ends as `failed`, whereas insufficient funds make it
- * `declined`.
- */
+/** The limit that blocked a change. The request ends as `failed`, not `declined` (insufficient funds). */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
 
 export const sizeLimit = (limit: number): Limited => ({ why: 'size-limit', limit });
 
-/** The result of a call, as reported by the action `returned`. */
+/** The result of a call to another service: accepted, declined or timed out. */
 export type Returned = 'yes' | 'no' | 'silent';
 
 export interface Kind {
@@ -145,14 +137,11 @@ export interface Kind {
   readonly only?: readonly ('pay' | 'add')[];
   /** Returns the members of this data type to override, given the scenario's options. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
-  /** For data types that merge (CRDTs): set if refusing a change depends on what other replicas have confirmed. */
+  /** Set if a CRDT must know what other replicas have confirmed to decide whether to refuse a change. */
   readonly needsOthers?: true;
-  /**
-   * For data types that merge (CRDTs): a background change that each replica makes once a second. Returns null for
-   * no change.
-   */
+  /** A CRDT's background change, made by each replica once a second. Returns null for no change. */
   readonly tend?: (content: Content, among: ReachablePeers) => Content | null;
-  /** If set, changes are queued and then applied together once per `every`. `first` returns the oldest queued change. */
+  /** If set, changes are queued and applied in a batch each `every` µs. `first` returns the oldest queued one. */
   readonly batches?: {
     readonly every: Micros;
     readonly first: (content: Content) => OperationId | undefined;
@@ -171,19 +160,13 @@ export interface Kind {
    * scenario, the last write wins.
    */
   readonly join?: (a: Content, b: Content) => Content;
-  /**
-   * For a CRDT: converts a replica's content for every key when the consistency mode switches. If absent, content
-   * carries over as it is.
-   */
+  /** Converts a CRDT's content when the consistency mode switches. If absent, the content is kept as is. */
   readonly move?: (content: Content, moving: ModeSwitchContext) => Content;
   /** Variant that keeps concurrent versions as siblings until the next write. */
   readonly siblings?: Siblings;
   /** Variant in which the greater of two numbers wins. */
   readonly greatest?: Siblings;
-  /**
-   * For data types that merge (CRDTs): a write is sent as an `add` of its value, which merges with the current
-   * content.
-   */
+  /** If set, a CRDT write merges with the current content instead of replacing it (it is sent as an `add`). */
   readonly mergesWrites?: true;
   /** Number of acknowledged changes provably missing from a replica whose initial content was `first`. */
   readonly missing?: (
@@ -196,10 +179,7 @@ export interface Kind {
    * operations define this, and they require a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /**
-   * Returns a change that cancels operation `id` in advance, in case it arrives later; null if it has already
-   * arrived.
-   */
+  /** Returns a change that cancels operation `id` should it arrive later; null if it has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
   /** The change to record instead when the service is overloaded; null if `change` is never declined. */
   readonly decline?: (change: Change) => Change | null;
@@ -212,7 +192,6 @@ export interface Kind {
   ) => readonly string[];
   /** The calls to other services that this key's pending requests are waiting for. */
   readonly calls?: (content: Content, key: Key) => readonly Call[];
-  /** Overrides for injected bugs, by bug name. */
   readonly mistakes?: Readonly<Record<string, Partial<Kind>>>;
   /** Formats the content for display. If absent, the content is shown as an amount in rupees. */
   readonly show?: (content: Content) => DisplayValue;
@@ -224,7 +203,7 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** A sparse map from replica to count, sorted by replica. Ids can be large: a log uses its terms as ids. */
+/** Counts by replica id, sorted by id. Sparse, because under Raft the ids are terms and can be large. */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>
@@ -253,10 +232,7 @@ export function takenBy(change: Change): number {
 export const actionFieldsOf = (change: Change, name: string): ChangeFields | null =>
   change.kind === 'act' && change.name === name ? change.fields : null;
 
-/**
- * Overrides of a data type's members that give it another conflict rule, such as keeping siblings. The scenario's
- * `join` option selects them.
- */
+/** Overrides that give a data type another conflict rule, selected by the scenario's `join` option. */
 export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
 
 export type KindOf = (key: Key) => Kind;

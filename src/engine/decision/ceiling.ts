@@ -1,11 +1,10 @@
 import type { LoadPoint } from './load.ts';
 
 export interface Ceiling {
-  /** The load test's measurements, by ascending write rate. */
   readonly points: readonly LoadPoint[];
   /** The measurement at the highest write rate that the system sustained; null if it sustained none. */
   readonly top: LoadPoint | null;
-  /** False if the simulator hit its own limits first, so the maximum throughput is somewhere above `top`. */
+  /** False if the simulator hit its own limits first, so the true maximum throughput is unknown. */
   readonly isReached: boolean;
 }
 

@@ -1,5 +1,3 @@
-/** A known city. Data centre names are matched against these to find their location. */
-
 export interface City {
   readonly name: string;
   readonly lon: number;
@@ -29,7 +27,6 @@ const CITIES: readonly (readonly [name: string, lon: number, lat: number, others
 
 export const CITY_NAMES: readonly string[] = CITIES.map(([name]) => name);
 
-/** Normalizes a name for comparison, ignoring letter case, spaces and hyphens. */
 export const foldedName = (name: string): string =>
   name
     .normalize('NFKC')

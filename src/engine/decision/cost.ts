@@ -11,7 +11,7 @@ export interface OutcomeCosts {
   readonly late: number;
 }
 
-/** The cost of one hour of the failure in `cell`, which holds one consistency level's results for it. */
+/** The cost of one hour of a failure, given one consistency level's results under it (`cell`). */
 export function hourCostOf(
   { sites, prices, data }: DecisionInput,
   cell: CellSummary,
@@ -37,10 +37,7 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: number;
-  /**
-   * Hours per year of data centre isolation at which this consistency level costs the same as the reference level
-   * (`against`).
-   */
+  /** Yearly hours of data centre isolation at which this consistency level costs as much as `against`. */
   readonly breakEven: Crossing | null;
 }
 

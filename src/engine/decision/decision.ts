@@ -23,27 +23,18 @@ export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
-/**
- * Assumed hours per year of each kind of failure. The two kinds of partition (`off`, `apart`) total 5 hours: two or
- * three ten-minute incidents a month.
- */
+/** Assumed yearly hours of each failure. Partitions (`off`, `apart`) total two or three 10-minute incidents a month. */
 export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
 export const HOURS_A_YEAR = 8760;
 
-/**
- * Cost model inputs, in rupees unless the name gives another unit. All are assumptions except `latePenalty`, which the
- * Reserve Bank of India sets.
- */
+/** Cost inputs, in rupees unless named otherwise. All are assumed except `latePenalty` (Reserve Bank of India). */
 export const DEFAULT_PRICES = {
   margin: 2,
   neverReturnPercent: 50,
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /**
-   * Percentage of real traffic that goes to heavily contended keys. Only that part is assumed to lose writes at the
-   * simulated rate.
-   */
+  /** Percentage of real traffic on contended keys. Only this part is assumed to lose writes as simulated. */
   busyKeysPercent: 0.1,
   /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
@@ -118,14 +109,14 @@ export const DEFAULT_DECISION = {
   ],
   levels: DECISION_LEVELS.slice(0, 4),
   allPairs: false,
-  // This capacity equals a service time of 200 µs per message.
+  // 2,500 requests a second at 50% utilization is a service time of 200 µs.
   machine: { rate: 2500, busyPercent: 50 },
   hours: DEFAULT_HOURS,
   prices: DEFAULT_PRICES,
 } satisfies DecisionFile;
 
 export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
-/** Availability and latency are measured from this time, once elections and failure detection are over. */
+/** Availability and latency are measured from this time on, after elections and failure detection. */
 export const SETTLED_AT = 8 * SECOND;
 export const GRID_RUN_END = 25 * SECOND;
 /** Number of seeds for a quick preliminary result. The final result uses `DECISION_RUNS` seeds. */

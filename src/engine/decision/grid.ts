@@ -66,10 +66,7 @@ export const gridTask = (
   seed: number,
 ): GridTask => ({ run: { ...run, seed }, sites: decision.sites.length, failures });
 
-/**
- * Nearest-rank latency percentiles in ms. Infinity if the request at that rank got no reply; null if there were no
- * requests.
- */
+/** Nearest-rank latency percentiles in ms. Infinity if that request got no reply; null without requests. */
 export interface Percentiles {
   readonly p50: number | null;
   readonly p99: number | null;
@@ -80,7 +77,6 @@ type Counts = Pick<SiteFigures, (typeof COUNTS)[number]>;
 
 /** One data centre's results for one consistency level and failure. Counts are summed over all seeds. */
 export interface SiteSummary extends Counts {
-  /** Number of requests from which availability and latency are computed. */
   readonly requests: number;
   /** Null for a data centre without clients. */
   readonly availability: number | null;
@@ -92,10 +88,7 @@ export interface SiteSummary extends Counts {
 export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
-  /**
-   * Index of the least available data centre. `availability` is its availability, and `range` the minimum and maximum
-   * over single runs.
-   */
+  /** The least available data centre: its index, its availability, and that value's range over the runs. */
   readonly worstSite: number;
   readonly availability: number;
   readonly range: readonly [number, number];

@@ -20,10 +20,7 @@ const FROM = 3 * SECOND;
 const TO = 7 * SECOND;
 /** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
 const LOOK_EVERY: Micros = 1999;
-/**
- * The utilization from which a machine counts as overloaded, so that late replies are blamed on it and not on the
- * simulator's limits.
- */
+/** At this utilization or more, late replies are blamed on an overloaded machine, not on the simulator. */
 const SATURATED = 0.8;
 
 export interface LoadPoint {
@@ -33,10 +30,7 @@ export interface LoadPoint {
   readonly holds: boolean;
   /** The p99 latency of the answered writes, in ms. */
   readonly p99: number | null;
-  /**
-   * The busiest machine: its data centre's index (`site`), its 1-based number there (`replica`) and its utilization
-   * (`busy`).
-   */
+  /** The busiest machine: its data centre's index, its 1-based number there, and its utilization. */
   readonly site: number;
   readonly replica: number;
   readonly busy: number;
@@ -69,8 +63,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // Requests that a client abandoned early in order to send its next one. These timeouts come from simulating too few
-  // clients, not from the system.
+  // Requests abandoned early to send the next one: an artefact of simulating too few clients.
   const cutShort = sent.filter(
     (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
   );

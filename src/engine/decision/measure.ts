@@ -18,15 +18,12 @@ import type { Intervention, Run } from '../scenario/types.ts';
 import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
-  /**
-   * Read latencies while the failure lasts, after the system has had time to react (`SETTLED_AT`); Infinity if
-   * unanswered.
-   */
+  /** Read latencies from `SETTLED_AT` until the failure ends; Infinity if unanswered. */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** The longest time from an unanswered request to the next one that was answered. */
   readonly outageMs: number;
-  /** Number of requests sent during the failure. The counts below are taken from these requests. */
+  /** Number of requests sent during the failure. The following fields count only these requests. */
   readonly exposed: number;
   readonly staleReads: number;
   readonly lostWrites: number;
@@ -52,10 +49,7 @@ export interface GridTask {
 
 const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
-/**
- * Counts messages and records the version that each write read. `clone` only resets it, which is safe because cloned
- * simulations run one at a time.
- */
+/** Counts messages and records what each write read. `clone` just resets it, since clones run one at a time. */
 class Tally implements Observer {
   messages = 0;
   /** For each replicated write, the version it read. The history records that only for acknowledged writes. */
@@ -78,7 +72,7 @@ class Tally implements Observer {
 /** The lost writes: acknowledged writes from which no replica's final version descends. */
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
-  /** By key: the time before which the surviving version's ancestry is unknown. Earlier writes cannot be proven lost. */
+  /** By key: the time before which the final version's ancestry is unknown, so no write can be proven lost. */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {
     for (const { slot } of simulation.replicas) {

@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * The unavailability that a rival consistency level must get below to count as better: 20% less, minus a minute per
- * year. Smaller differences are ties, since the inputs are only assumptions.
+ * Unavailability that a rival consistency level must beat: 80% of `hourly`, less a minute a year. Smaller gains count
+ * as ties, since the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -16,19 +16,13 @@ const toBeat = (hourly: Hourly): Hourly =>
 
 export interface Standing {
   readonly level: DecisionLevel;
-  /**
-   * Why this consistency level was ruled out; null if it was not. `too-slow`: even without a failure, some data centre
-   * gets under half of its replies in time.
-   */
+  /** Why the level was ruled out, or null. `too-slow`: a data centre misses over half its deadlines with no failure. */
   readonly struck: 'breaks' | 'not-guaranteed' | 'too-slow' | null;
-  /** Number of runs of this consistency level. The counts below are totals over those runs. */
+  /** Number of runs of this consistency level. The following fields are totals over them. */
   readonly runs: number;
   readonly lostWrites: number;
   readonly doubledWrites: number;
-  /**
-   * Fraction of requests unanswered in the worst data centre, by kind of failure. `downHours` is the resulting downtime
-   * per year.
-   */
+  /** Share of requests unanswered in the worst data centre, by kind of failure, and the yearly downtime. */
   readonly unanswered: Hourly;
   readonly downHours: number;
   /** The p99 write latency of the slowest data centre when there is no failure. */
@@ -41,7 +35,7 @@ export interface Recommendation {
   readonly chosen: Standing | null;
   /** True if latency decided between equally available levels. */
   readonly byLatency: boolean;
-  /** The consistency level that would win after the smallest change in one failure's assumed yearly hours. */
+  /** The level that would win after the smallest change to the assumed yearly hours of one failure. */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available consistency level that was ruled out, if it is more available than the chosen one. */
   readonly forgone: Standing | null;
@@ -93,7 +87,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // A rival with lower latency wins ties, so it needs only to tie on availability.
+      // Ties in availability go to the lower latency, so only the slower level must win by a margin.
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

@@ -1,7 +1,4 @@
-/**
- * Builds the scenario for each consistency level. A data centre is a hub site, where its clients are, linked to one
- * rack site per replica.
- */
+/** Builds each consistency level's scenario. A data centre is a hub site for clients, plus a site per replica. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
@@ -20,7 +17,7 @@ const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
-/** Map position for a data centre that is not on the map: at the map's edge, in the sea. */
+/** Position for a data centre with no place on the map: in the sea at the map's edge. */
 const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
 const CLASSES =
@@ -31,7 +28,7 @@ const constant = (ms: number): LatencySpec => ({
   micros: Math.max(1, Math.round(ms * 1000)),
 });
 
-/** Converts the data centres to sites, in order. Ids are made valid, and short enough to join two into a link id. */
+/** Converts the data centres to sites. Ids are sanitised and shortened, so that two fit in a link's id. */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   let abroad = 0;
@@ -57,8 +54,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // Latency of the link from a replica to its data centre's hub: a quarter of the shortest round trip, which crosses
-  // four such links. A local round trip of 0 counts as 0.1 ms.
+  // A round trip between two replicas crosses replica-to-hub links four times, so each link gets a quarter of the
+  // shortest round trip (0 counts as 0.1 ms).
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -74,8 +71,7 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // A detour may be faster than the direct link. To keep routes direct, give all links the same `latency`, and put
-    // the real delays in `classes`, which routing ignores.
+    // Give all links equal `latency` so that routing takes no detours; the real delays go in `classes`.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -120,10 +116,7 @@ export interface Traffic {
 export const rateOf = (traffic: readonly Traffic[]): number =>
   sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
 
-/**
- * Scales the real traffic down, keeping roughly its proportions. These runs model no service time, so the volume does
- * not affect outcomes.
- */
+/** Scales the real traffic down in proportion. Volume affects no outcome, as these runs have no service time. */
 export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
   const active = sites.filter(({ rate }) => rate > 0).length;
   const scale = Math.min(1, (MEAN_RATE_MAX * active) / sumBy(sites, ({ rate }) => rate));

@@ -13,19 +13,16 @@ import type { Measurer } from '../measure/measurer.ts';
 import type { World } from '../measure/world.ts';
 
 export const EVENT_LOG_LINES = 600;
-/** A repeated event is added to the count of an existing log line only within this time of its previous occurrence. */
+/** A repeated event merges into an existing log line only within this time of its last occurrence. */
 const FOLD_WITHIN: Micros = 3_000_000;
 const FOLD_REACH = 16;
 
-/**
- * Upper bound on the number of event kinds, used to pack a replica's index (slot) and an event kind into one
- * number.
- */
+/** Upper bound on the number of event kinds, for packing a kind and a replica index into one number. */
 const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/** A log line into which repeats of its event may still merge. Mutable for speed; the immutable line is built on read. */
+/** A log line that repeats may still merge into. Mutable for speed; the immutable line is built on read. */
 interface Entry {
   /** Copy-on-write token of the log that owns this entry. Any other log must copy it before writing. */
   readonly pen: object;
@@ -35,10 +32,7 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /**
-   * The ids of the user-issued operations in this log line, with 0 in place of each generated one. Empty if all are
-   * generated.
-   */
+  /** Operation ids for this line, with 0 for each that the user did not issue. Empty if the user issued none. */
   readonly hands: readonly OperationId[];
   /** The latest occurrence, and the history's event count at that time. */
   happening: Happening;
@@ -49,7 +43,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** A separate function because a closure in `manualIdsIn` would allocate a context on every call. */
+/** Kept out of `manualIdsIn`, where this closure would make V8 allocate on every call. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -62,10 +56,7 @@ export class EventLog implements Observer {
   private readonly world: World;
   private attached: Attached | null = null;
   private entries: Entry[] = [];
-  /**
-   * Each entry's event kind and replica (slot), packed into one number so that the search for a repeat on every
-   * event is fast.
-   */
+  /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
   private topics: number[] = [];
   private begun = 0;
   /** Ownership token for copy-on-write entries. Replaced on every clone. */
@@ -74,10 +65,7 @@ export class EventLog implements Observer {
   private violations = 0;
   private lostWrites = 0;
   private reunitedAt: Micros | null = null;
-  /**
-   * Id of the message that the user last dropped, so that the drop is logged only as the user's action and not
-   * also as a network loss.
-   */
+  /** Id of the message that the user last dropped, so that it is not also logged as a network loss. */
   private dropped = -1;
 
   constructor(world: World) {
@@ -103,7 +91,6 @@ export class EventLog implements Observer {
     return copy;
   }
 
-  /** The newest lines, oldest first. */
   get lines(): readonly LogEvent[] {
     return this.entries.slice(-EVENT_LOG_LINES).map((entry) => (entry.line ??= this.lineOf(entry)));
   }
@@ -130,8 +117,7 @@ export class EventLog implements Observer {
   died({ id, death, messageClass, from, to, serves }: Flight): void {
     if (!death || id === this.dropped) return;
     const { why, fibre, at } = death;
-    // Losses of background messages such as heartbeats are tied to no replica, so that they merge into one log
-    // line.
+    // Attribute lost background messages, such as heartbeats, to no replica, so that they share one log line.
     const slot = serves === 0 ? NOWHERE : from >= 0 ? from : to;
     this.add(at, slot, { kind: 'died', why, fibre, messageClass, from, to, serves });
     this.report(at);
@@ -193,7 +179,6 @@ export class EventLog implements Observer {
     }
   }
 
-  /** Logs an event. `record` is the operation that it concerns, if the caller has it. */
   private add(now: Micros, actor: Slot, happening: Happening, record?: OperationRecord): void {
     const policy = logPolicyOf(happening);
     const { chorus, lists } = policy;
@@ -248,7 +233,7 @@ export class EventLog implements Observer {
     return NOTHING;
   }
 
-  /** Returns, ready for writing, the existing entry that this event repeats, or null if the event needs a new line. */
+  /** Returns a writable entry that this event repeats, or null if the event needs a new line. */
   private repeated(
     now: Micros,
     topic: number,

@@ -16,7 +16,6 @@ import type { TendermintNote } from '../protocol/tendermint/messages.ts';
 export type KernelFact =
   | { readonly kind: 'cut'; readonly fibre: number }
   | { readonly kind: 'healed'; readonly fibre: number }
-  /** A service switched to another mode. */
   | { readonly kind: 'switched'; readonly service: number; readonly mode: string }
   | {
       readonly kind: 'died';
@@ -75,7 +74,6 @@ export const OTHER_HAPPENINGS = [
 ] as const satisfies readonly (KernelFact | RunFinding)['kind'][];
 
 export interface LogEvent {
-  /** This log line's sequence number, counted from the start of the run. */
   readonly serial: number;
   readonly first: Micros;
   readonly last: Micros;
@@ -100,7 +98,7 @@ export interface LogPolicy<H = Happening> {
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
   /** The operations that the line mentions. Id 0 (the initial version) mentions none. */
   readonly names?: (happening: H) => readonly OperationId[];
-  /** The values to collect in the log line's `all` list when repeats of the event merge into that line. */
+  /** The values to add to the log line's `all` list when this event merges into it. */
   readonly lists?: (happening: H) => readonly number[];
   /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
@@ -108,10 +106,7 @@ export interface LogPolicy<H = Happening> {
   readonly atOnce?: true;
 }
 
-/**
- * Sub-operations (calls to other services, their results and status checks) are logged under the client operation
- * that caused them.
- */
+/** Calls between services, and their results, are logged under the client operation that caused them. */
 const id = (happening: { readonly id: OperationId }) => [parentOperation(happening.id)];
 const operation = (happening: { readonly operation: OperationId }) => [happening.operation];
 const version = (happening: { readonly version: VersionId }) => [happening.version];
@@ -234,10 +229,7 @@ const LOG_POLICIES: {
 
 export type NumberedLogPolicy = LogPolicy & { readonly number: number };
 
-/**
- * The log policies by event kind, normalised to one object shape because they are read for every event. Each
- * policy is only called with events of its own kind.
- */
+/** Log policies by event kind, all with one object shape for speed, since every event reads one. */
 const BY_KIND = /* @__PURE__ */ byKind();
 
 function byKind(): ReadonlyMap<string, NumberedLogPolicy> {

@@ -13,7 +13,6 @@ export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
 
 export class PolicyLog implements Observer {
   private list = new ChunkedList<PolicyChange>();
-  /** The replicas at which a policy rule is currently active. */
   private acting = new Set<Slot>();
 
   get changes(): readonly PolicyChange[] {

@@ -20,10 +20,7 @@ const placeOf = (client: number, ordinal: number): number =>
   ((ordinal & ((1 << ORDINAL_BITS) - 1)) << CLIENT_BITS) | (client & ((1 << CLIENT_BITS) - 1));
 
 export class ByOperation<T> {
-  /**
-   * A grid of blocks of entries, by client and then by operation number. Client indices are offset by 1, because the
-   * initial value's is -1.
-   */
+  /** Tiles of entries, by client and then by operation number. Client indices are offset by 1 to allow for -1. */
   private rows: (Tile<T> | undefined)[][] = [];
   private pen = {};
 

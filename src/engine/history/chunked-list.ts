@@ -55,7 +55,7 @@ export class ChunkedList<T> {
   }
 
   toArray(): T[] {
-    // Many times faster than `flat()`, which matters because long runs are read in full repeatedly.
+    // `concat` is many times faster than `flat()`, and long runs are read in full repeatedly.
     return ([] as T[]).concat(...this.full, this.tail);
   }
 

@@ -42,7 +42,6 @@ export interface OperationRecord {
   readonly finishedAt: Micros;
   /** Version seen (reads, updates, declined updates). */
   readonly seen?: Value | undefined;
-  /** The value after an acknowledged write or update. */
   readonly data?: number | undefined;
   readonly reply?: Reply | undefined;
 }
@@ -54,10 +53,7 @@ export interface HistoryEvent {
   readonly process: number;
   readonly service: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  /**
-   * On completion, a declined update becomes an ok `read` of the version it saw, and a declined CAS becomes a
-   * `fail` with why = mismatch.
-   */
+  /** In a completion event, a declined update is an ok `read`, and a declined CAS is a `fail` (`mismatch`). */
   readonly f: 'read' | 'write' | 'update' | 'cas';
   readonly key: Key;
   readonly operation: OperationId;

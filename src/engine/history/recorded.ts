@@ -23,10 +23,7 @@ export type RecordedModel =
   /** These guarantee only convergence, like Maelstrom's sets, broadcast and counters. */
   | 'eventual-set'
   | 'eventual-counter'
-  /**
-   * Histories of CRDTs and payments from a simulated run. They are not registers, so neither the offline nor the
-   * online check covers them.
-   */
+  /** Simulated histories of CRDTs and payments. They are not registers, so linearizability is not checked. */
   | 'unchecked'
   /** The model name that earlier releases used when exporting CRDT histories. */
   | 'merging';
@@ -48,7 +45,6 @@ export interface RecordedEvent {
 export interface RecordedHistory {
   readonly id: string;
   readonly model: RecordedModel;
-  /** The initial state, in the form that the model defines. */
   readonly init: unknown;
   readonly events: readonly RecordedEvent[];
   /** Set if invocations were not recorded, so that event indices give only per-process order. */

@@ -1,6 +1,6 @@
 /**
- * Sends a replica's calls to another service, as a client would. Their target, delay and loss do not depend on other
- * traffic, so every consistency mode sees the same network behaviour.
+ * Sends a replica's calls to other services. Their target, delay and loss are independent of other traffic, so all
+ * consistency modes see the same network.
  */
 import { STEPS, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';

@@ -1,7 +1,4 @@
-/**
- * Traces which message caused which, for display. Everything is derived from the `cause` id that each message already
- * carries, so nothing extra is stored.
- */
+/** Traces which message caused which, for display, from the `cause` id that each message carries. */
 import type { OperationId } from '../model.ts';
 import { hashText, mixHash } from './random.ts';
 import type { Endpoint, Flight, Slot } from './ports.ts';
@@ -11,7 +8,7 @@ import type { Transit } from './transit.ts';
 const nameOfStep = (at: Endpoint, cause: number, depth: number, index: number): string =>
   `${at} ${cause} ${depth} ${index}`;
 
-/** The id of the replica step that sent this message. */
+/** The id of the step (a replica's handling of one input) that sent this message. */
 export function madeBy(flight: Flight): string {
   // Every `Flight` that the kernel creates is a `Transit`.
   const { from, reason } = flight as Transit;
@@ -19,7 +16,7 @@ export function madeBy(flight: Flight): string {
   return nameOfStep(from, cause, depth, index);
 }
 
-/** The id of the replica step that handles this message's delivery or rejection. */
+/** The id of the step (a replica's handling of one input) that receives or rejects this message. */
 export function followedBy(flight: Flight): string {
   const { from, to, cause, depth, index, classIndex, fate } = flight as Transit;
   const own = fate === 'died' ? index : mixHash(mixHash(index, from), classIndex);
@@ -34,10 +31,7 @@ export type ChainOrigin =
 
 const BOOT = 'boot';
 
-/**
- * Decodes a message's `cause` id into the client attempt, timer or boot that started it. A timer's name is hashed in
- * the id, so it is found by trying each of `timers` on each replica.
- */
+/** Decodes a `cause` id into a client attempt, timer or boot. Timer names are hashed, so it tries all `timers`. */
 export function beginningOf(
   cause: number,
   timers: readonly string[],

@@ -7,7 +7,7 @@ import type { Flight, Observer, Slot } from './ports.ts';
 import type { Trace } from './trace.ts';
 import type { Transit } from './transit.ts';
 
-/** Event kinds. A queued event holds its kind in the low bits and its subject's index above them. */
+/** Event kinds. A queued event packs its kind into the low bits and its subject's index into the rest. */
 export const EVENT = {
   transit: 0,
   timer: 1,

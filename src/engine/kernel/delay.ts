@@ -26,7 +26,7 @@ export function sampleDelay(delay: Delay, draw: number): Micros {
     : sampleOther(delay, draw);
 }
 
-/** Split from `sample` to keep the common uniform case small enough to inline. */
+/** Split from `sampleDelay` to keep the common uniform case small enough to inline. */
 function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): Micros {
   switch (delay.kind) {
     case 'constant':
@@ -40,7 +40,7 @@ function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): 
   return sampleMixture(delay.parts, draw);
 }
 
-/** The draw selects a part, and its position within that part's weight is reused as a uniform draw. */
+/** `draw` picks a part by weight, and is then rescaled to [0, 1) to sample that part. */
 function sampleMixture(
   parts: readonly { readonly weight: number; readonly of: Delay }[],
   draw: number,

@@ -16,7 +16,7 @@ import { Transit } from './transit.ts';
 /** Maximum backlog of a paused host. A minute of heartbeats among five replicas is 2,400 messages. */
 export const BACKLOG_MAX = 4096;
 
-/** A timer that expired while its host was paused: its index, and its deadline at that time. */
+/** A timer that expired while its host was paused: its index and the deadline it had. */
 export interface DueTimer {
   readonly timer: number;
   readonly deadline: Micros;
@@ -74,7 +74,7 @@ export class DeliveryFilter {
     return free;
   }
 
-  /** Removes a message from the waiting lists, because the user has dropped or held it individually. */
+  /** Removes a waiting message because the user has dropped it or now holds it. */
   withdraw(transit: Transit): void {
     for (const list of [this.held, ...this.backlogs]) {
       const place = list.indexOf(transit);

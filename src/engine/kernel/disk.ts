@@ -16,7 +16,6 @@ export class Disk {
   private readonly host: number;
   private readonly delay: Delay | null;
   private readonly instant: boolean;
-  /** End time of the running sync; Infinity if idle. */
   private endsAt: Micros = Infinity;
   private syncs = 0;
   /** Extra microseconds added to each new sync, to simulate a slow disk. */
@@ -30,7 +29,7 @@ export class Disk {
     this.instant = delay === null || (delay.kind === 'constant' && delay.micros === 0);
   }
 
-  /** True if an append made now is durable before the current step ends. */
+  /** True if appended records become durable at once. */
   get takesNoTime(): boolean {
     return this.instant && this.extra === 0 && this.endsAt === Infinity;
   }

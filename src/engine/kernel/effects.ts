@@ -33,10 +33,7 @@ export interface HostPort {
   syncsAtOnce(replica: Replica): boolean;
 }
 
-/**
- * Offset for the sequence numbers of messages that a replica sends after a disk sync, so that they differ from those it
- * sent before.
- */
+/** Added to the ordinals of messages sent after a disk sync, so that they differ from those sent before it. */
 const AFTER_SYNC = 2 ** 16;
 
 export class Effects implements Out<ProtocolTypes> {
@@ -50,7 +47,7 @@ export class Effects implements Out<ProtocolTypes> {
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /** Bit mask of the replicas (index modulo 16) that the current step has sent to: a cheap test for a first message. */
+  /** Bit mask of the replicas (index modulo 16) already sent to while handling the current input. */
   private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
@@ -59,10 +56,7 @@ export class Effects implements Out<ProtocolTypes> {
     this.noted = noted;
   }
 
-  /**
-   * Starts collecting the effects of a step of `replica`. `afterSync` means it continues a step that waited for the
-   * disk.
-   */
+  /** Starts collecting the effects of one input to `replica`. `afterSync`: the input is a finished disk sync. */
   begin(replica: Replica, reason: Reason, afterSync: boolean): void {
     this.count = 0;
     this.written = 0;
@@ -119,14 +113,14 @@ export class Effects implements Out<ProtocolTypes> {
     this.list[this.count++] = transit;
   }
 
-  /** Records a send to replica `slot`. Returns false if this is certainly the step's first message to that replica. */
+  /** Records a send to replica `slot`. False means it is certainly the first one for the current input. */
   private mark(slot: number): boolean {
     const before = this.written;
     this.written |= 1 << (slot & 15);
     return this.written === before;
   }
 
-  /** The ordinal of the next message, counting this step's messages with the same target and class. */
+  /** The next message's ordinal among those with the same target and class sent for the current input. */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.count; i++) {

@@ -45,10 +45,7 @@ export function messageTo(
   );
 }
 
-/**
- * Builds a request from a client or another service's replica. It leaves once the sender's journal is synced up to
- * `after`.
- */
+/** Builds a request from a client or a calling service, to be sent once the journal is synced up to `after`. */
 export function requestTo(
   to: Replica,
   from: Endpoint,

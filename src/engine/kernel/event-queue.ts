@@ -15,7 +15,6 @@ export class EventQueue {
   // Slots past the last event hold Infinity, so that a parent can always compare four children.
   private keys = new Float64Array(64).fill(Infinity);
   private values = new Int32Array(64);
-  /** One past the last event's index. */
   private end = ROOT;
   /** True if the root was popped. The next push fills the hole, which saves moving the last event. */
   private vacant = false;
@@ -45,7 +44,6 @@ export class EventQueue {
     }
   }
 
-  /** Time of the next event; Infinity when there is none. */
   nextTime(): Micros {
     if (this.vacant) this.fill();
     if (this.end > ROOT) return this.base + Math.floor(this.keys[ROOT]! * SEQUENCE);
@@ -85,7 +83,7 @@ export class EventQueue {
     let hole = ROOT;
     let child = ROOT + 1;
     while (child < end) {
-      // Branchless minimum: heap comparisons defeat branch prediction.
+      // Find the smallest child without branches, which the CPU would often mispredict here.
       const left = child + +(keys[child + 1]! < keys[child]!);
       const right = child + 2 + +(keys[child + 3]! < keys[child + 2]!);
       const least = left + (right - left) * +(keys[right]! < keys[left]!);

@@ -19,7 +19,6 @@ function scale(x: number, n: number): number {
   return result;
 }
 
-/** Natural logarithm. ln(0) = -Infinity; NaN below 0. */
 export function ln(x: number): number {
   if (!(x > 0) || x === Infinity) return x === 0 ? -Infinity : x === Infinity ? x : NaN;
   let [mantissa, exponent] = [x, 0];

@@ -12,7 +12,6 @@ interface Waiting {
   readonly isRequest: boolean;
 }
 
-/** Number of requests rejected by a full queue, and the time of the latest rejection. */
 export interface Rejections {
   readonly count: number;
   readonly lastAt: Micros;
@@ -20,7 +19,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** Cap on total inputs, for a queue whose configured `bound` counts only requests. */
+/** Cap on all queued inputs, used when the queue's own `bound` limits only requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {
@@ -29,7 +28,6 @@ export class HostQueue {
   /** If true, `bound` limits only new requests, not other messages, so that work in progress can finish. */
   private readonly countsRequests: boolean;
   rejections = NO_REJECTIONS;
-  /** The queued inputs in arrival order; the first is being processed. */
   private waiting: Waiting[] = [];
   /** Number of requests in `waiting`, excluding one that is being processed. */
   private requests = 0;
@@ -61,7 +59,7 @@ export class HostQueue {
     return this.waiting.length === 1 ? this.begin(now) : Infinity;
   }
 
-  /** Finishes the input due at `now`. Returns it with the next finish time, or null if the event is stale. */
+  /** Finishes the input due at `now`. Returns it and when the next input finishes; null if none is due now. */
   end(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
     const [first] = this.waiting;
     if (this.endsAt !== now || !first) return null;

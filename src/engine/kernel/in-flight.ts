@@ -7,10 +7,7 @@ const DEATHS_STAY: Micros = 2_000_000;
 const DEATHS_IN_A_ROW = 256;
 
 export class InFlight {
-  /**
-   * Table of messages in flight. A lost or delivered message keeps its entry until the last queued event that
-   * refers to it has fired.
-   */
+  /** Messages in flight. A lost or delivered one stays until no queued event refers to it. */
   places: (Transit | undefined)[] = [];
   private free: number[] = [];
   /** The most recently lost messages. Older ones are in `rows`, which are immutable and shared by clones. */
@@ -42,7 +39,7 @@ export class InFlight {
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.rows, this.deaths]) {
-      // Each batch (`row`) of lost messages is in time order, so skip it if even its last loss is too old.
+      // Each `row` of lost messages is in time order, so skip it if its last loss is too old.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
     }

@@ -109,8 +109,7 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // The message is gone. If this is the automatic release that ends a timed hold, ignore it, or it could cancel a
-    // later hold of a similar message.
+    // The message is gone. Ignore an automatic release (`isOwn`), which could cancel a later hold by mistake.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // Cancel any pending hold for this message.
@@ -162,8 +161,7 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message that was waiting for in-order delivery has no queued event that would remove it later, so remove
-    // it now.
+    // Remove the message now if no queued event would do so later, as when it awaited in-order delivery.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -185,7 +183,7 @@ export class Interception {
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
-    // If a fault or a paused host is already delaying the message, move it to the list of messages that the user holds.
+    // If the message is already waiting (a fault or a paused host), move it to the user's held messages.
     if (this.takeOut(transit)) this.wait(transit);
   }
 
@@ -218,7 +216,6 @@ export class Interception {
     for (const observer of core.subscribers.waiting) observer.waiting(core.now, transit, 'held');
   }
 
-  /** Removes a message from the waiting lists. Returns false if it was not waiting. */
   private takeOut(transit: Transit): boolean {
     if (transit.fate !== 'waiting') return false;
     this.held = this.held.filter((one) => one !== transit);

@@ -1,7 +1,4 @@
-/**
- * A replica's journal. Clones share the append-only array and each reads only up to its own length, so that
- * keyframes of a long run do not copy it.
- */
+/** A replica's journal. Clones share the append-only array, each up to its own length, so cloning is cheap. */
 export interface JournalRecord {
   readonly kind: string;
 }

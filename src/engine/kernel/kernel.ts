@@ -21,7 +21,7 @@ import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts
 import { Trace, TRACED } from './trace.ts';
 import type { Transit } from './transit.ts';
 
-/** Default position of a cut along its link, in per mille. */
+/** Default position of a cut, in thousandths of the link's length. */
 const MIDDLE = 500;
 /** A setting's index is written to the trace, so only append to this list. */
 const SETTINGS: readonly Extract<ResolvedIntervention, { kind: 'set' }>['what'][] = [
@@ -38,14 +38,12 @@ interface Alarm {
 }
 
 export class Kernel implements ClientOut {
-  /** This kernel's clients. Each clone has its own. */
   readonly clients: ClientPort;
   private readonly spec: KernelSpec;
   private readonly core: Core;
   private readonly transport: Transport;
   private readonly deliveryFilter: DeliveryFilter;
   private readonly members: Replicas;
-  /** Null if interventions on single messages are not enabled. */
   private readonly interception: Interception | null;
   private readonly alarms: (Alarm | undefined)[];
   private readonly freeAlarms: number[];
@@ -89,7 +87,6 @@ export class Kernel implements ClientOut {
     this.started = original?.started ?? false;
   }
 
-  /** This kernel's observers, in spec order. Each clone has its own. */
   get observers(): readonly Observer[] {
     return this.core.observers;
   }
@@ -122,7 +119,6 @@ export class Kernel implements ClientOut {
     return this.members.queues;
   }
 
-  /** For each host, the number of requests rejected by its full queue, and the time of the latest. */
   get rejections(): readonly Rejections[] {
     return this.members.rejections;
   }
@@ -179,10 +175,7 @@ export class Kernel implements ClientOut {
     this.clients.start(0, this);
   }
 
-  /**
-   * Time of the next event or intervention; Infinity if none. A lower bound: it may be the stale deadline of a
-   * timer that was reset.
-   */
+  /** Time of the next event or intervention, or Infinity. May be too early if a timer has been postponed. */
   nextAt(): Micros {
     return Math.min(this.core.queue.nextTime(), this.interventions[0]?.at ?? Infinity);
   }
@@ -235,7 +228,6 @@ export class Kernel implements ClientOut {
     return this.core.draws.client(purpose, client, ordinal);
   }
 
-  /** The state of interventions on single messages; null if they are not enabled. */
   get touched(): Interception | null {
     return this.interception;
   }

@@ -30,10 +30,7 @@ export class ManualReply {
     this.ready = new Map([...this.ready, [act.client, act]]);
   }
 
-  /**
-   * Called when a message arrives. Returns true if it was a request and has been answered with the reply that the
-   * user chose.
-   */
+  /** On a message's arrival: if the user chose a reply for this request, sends it and returns true. */
   takes(transit: Transit): boolean {
     if (this.ready.size === 0 || transit.from >= 0) return false;
     const { core, mail, replicas } = this.port;
@@ -55,10 +52,7 @@ export class ManualReply {
     return true;
   }
 
-  /**
-   * Builds the reply that the user sends in a replica's place, with the value `tells`. Checkers compare version ids, so
-   * it looks for an existing version with that value.
-   */
+  /** Builds the user's reply with the value `tells`, reusing a version with that value, since checkers compare ids. */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };
     const held = [receiver, ...this.port.replicas]

@@ -8,16 +8,13 @@ export type OperatorRequest = Extract<
   { kind: 'members' | 'takeover' | 'transfer' }
 >;
 
-/** An operator reads every replica's disk before a takeover, so the new epoch outranks all earlier ones. */
+/** The highest epoch on any of the service's replicas. A forced takeover must use a higher one. */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(
     ...replicas.map((one) => (one.service === service && one.protocol.branches?.rank(one)) || 0),
   );
 
-/**
- * Converts a membership change, takeover or leadership transfer to an input for `replica`; null if it does not concern
- * that replica.
- */
+/** Converts an operator's request to an input for `replica`; null if it does not concern that replica. */
 export function operatorInput(
   request: OperatorRequest,
   replica: ReplicaId,

@@ -34,8 +34,8 @@ export class Outbox {
   }
 
   /**
-   * Rejects a message because the replica is down or its queue is full. A request gets a failure reply; an
-   * overloaded protocol message gets the protocol's own refusal, if it has one.
+   * Rejects a message because the replica is down or its queue is full. A request gets a failure reply. On overload, a
+   * protocol message gets the protocol's `refusal`, if any.
    */
   refuse(replica: Replica, transit: Transit, why: 'down' | 'overload'): void {
     const { core } = this;

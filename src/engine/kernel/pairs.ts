@@ -1,7 +1,4 @@
-/**
- * Block and hold faults on directed host pairs; a two-way fault is two pairs. Both apply when a message arrives,
- * not in transit.
- */
+/** Block and hold faults between ordered pairs of hosts. They apply when a message arrives, not in transit. */
 
 export type HostPair = readonly [from: number, to: number];
 /** `block` drops arriving messages. `hold` queues them until the pair is released. */

@@ -35,10 +35,7 @@ export interface Leg {
   readonly exit: Micros;
 }
 
-/**
- * Why a message was lost. `overload`: the host's queue was full. `resent`: this packet was randomly lost and the
- * message was retransmitted as a separate flight.
- */
+/** Why a message was lost. `overload`: the host's queue was full. `resent`: lost, but retransmitted. */
 export type LossReason = 'cut' | 'loss' | 'resent' | 'down' | 'overload' | 'block' | 'switch';
 
 export type InterceptAction = 'drop' | 'double' | 'hold' | 'release';
@@ -54,7 +51,6 @@ export interface Flight {
   readonly kind: string;
   /** The client operation that this message serves; 0 for background traffic. */
   readonly serves: OperationId;
-  /** The versions whose data this message carries. */
   readonly carries: readonly VersionId[];
   /** The client operation or timer that started the causal chain, and the message's depth in that chain. */
   readonly cause: number;
@@ -64,7 +60,7 @@ export interface Flight {
   dueAt: Micros;
   /** `waiting` means that the message has arrived but is held by a fault, or the receiving host is paused. */
   fate: 'flying' | 'waiting' | 'delivered' | 'died';
-  /** When, why and where the message was lost: link index and per mille from end a, or -1 at an endpoint. */
+  /** When, why and where the message was lost: the link (-1 at an endpoint) and the position on it, in thousandths. */
   death: {
     readonly at: Micros;
     readonly why: LossReason;
@@ -88,7 +84,7 @@ export interface ClientPort {
   alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void;
   /** Called when a reply reaches a client, possibly after the operation has closed. */
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void;
-  /** Called when a request was duplicated. A refusal then no longer ends the operation, as the other copy may succeed. */
+  /** Called when a request is duplicated. A refusal then does not end the operation: the other copy may succeed. */
   sentAgain(id: OperationId): void;
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
@@ -120,9 +116,8 @@ export interface Observer {
   resent?(packet: Flight, message: Flight): void;
   /** Called just before a replica processes a request. */
   invoked?(now: Micros, slot: Slot, request: Request): void;
-  /** A live replica rejected a request because its host's queue was full. */
   overloaded?(now: Micros, slot: Slot, request: Request): void;
-  /** After each replica step, with the input that caused it. */
+  /** Called after a replica has handled `input`. */
   stepped?(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void;
   responded?(now: Micros, slot: Slot, id: OperationId, reply: Reply): void;
   noted?(now: Micros, slot: Slot, note: { readonly kind: string }): void;
@@ -130,7 +125,6 @@ export interface Observer {
   crashed?(now: Micros, slot: Slot, lost: readonly unknown[]): void;
   restarted?(now: Micros, slot: Slot): void;
   cutChanged?(now: Micros, fibre: number, cut: boolean): void;
-  /** A message has arrived but waits, because it is held or its host is paused. */
   waiting?(now: Micros, flight: Flight, why: 'held' | 'paused'): void;
   /** An intervention was applied to a message. For a drop, `died` follows. */
   touched?(now: Micros, action: InterceptAction, flight: Flight): void;
@@ -141,7 +135,7 @@ export interface Observer {
   resumed?(now: Micros, slot: Slot): void;
   /** A service switched mode. `protocol` is the new protocol, or null if unchanged. */
   switched?(now: Micros, service: number, protocol: ProtocolInfo | null, mode: string): void;
-  /** Called just before a service's replicas convert their state to another protocol. */
+  /** Called just before a service switches protocol. */
   switching?(service: number): void;
 }
 
@@ -160,7 +154,6 @@ export interface ReplicaView {
   readonly outdated: boolean;
   /** Undefined while crashed. */
   readonly state: object | undefined;
-  /** The journal, and the number of its records that are synced. */
   readonly journal: readonly { readonly kind: string }[];
   readonly synced: number;
 }

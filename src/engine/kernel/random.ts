@@ -16,7 +16,7 @@ export interface RecordedDraw {
   readonly value: number;
 }
 
-/** Mixes one 32-bit integer into a hash; a bijection of `h` for each `x` (after splitmix). */
+/** Mixes the 32-bit integer `x` into hash `h`, in the style of splitmix. Bijective in `h`. */
 export function mixHash(h: number, x: number): number {
   let z = Math.imul(h ^ x, 0x9e3779b1) + 0x6d2b79f5;
   z = Math.imul(z ^ (z >>> 16), 0x21f0aaad);
@@ -46,10 +46,7 @@ export function timerCause(slot: number, timerHash: number, ordinal: number): nu
   return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
 }
 
-/**
- * The inputs that are hashed into the next random number. A shared typed array, because passing them as arguments would
- * allocate.
- */
+/** Inputs of the next random draw. A shared typed array, because passing them as arguments would allocate. */
 const key = new Int32Array(6);
 
 /** Sets the inputs that `keyedDraw` hashes into a random number. Any call to `KeyedRandom.uniform` overwrites them. */
@@ -74,7 +71,6 @@ export class KeyedRandom {
   private readonly recorder: ((drawn: RecordedDraw) => void) | null;
   private readonly purposes = new Map<string, Purpose>();
 
-  /** `recorder` is called with every draw, for tests. */
   constructor(seed: number, recorder: ((drawn: RecordedDraw) => void) | null = null) {
     this.seed = mixHash(seed | 0, upper(seed));
     this.recorder = recorder;
@@ -99,10 +95,7 @@ export class KeyedRandom {
     return value;
   }
 
-  /**
-   * Precomputes the constant part of a random number's hash, for the fast path `keyedDraw`. That path bypasses
-   * `recorder`.
-   */
+  /** Precomputes the constant part of a draw's hash for `keyedDraw`, a fast path that bypasses `recorder`. */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);
   }

@@ -14,12 +14,12 @@ import type { Endpoint, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** A journal record whose sync the protocol waits for: once it is durable, the protocol gets a `synced` input. */
+/** A journal record for which the protocol gets a `synced` input once it is durable. */
 interface Announced {
   readonly record: JournalRecord;
   /** The record's absolute position, counting truncated records. */
   readonly number: number;
-  /** The cause (client attempt or timer) of the replica step that appended the record. */
+  /** The client attempt or timer that caused the record to be appended. */
   readonly reason: Reason;
 }
 
@@ -31,10 +31,7 @@ export class Replica implements ReplicaView {
   protocol: Protocol<ProtocolTypes>;
   config: object;
   syncInterval: Micros;
-  /**
-   * Id of the first message meant for the current protocol. Messages with lower ids were sent before the service
-   * switched protocol.
-   */
+  /** Id of the first message sent after the last protocol switch. Lower ids belong to the old protocol. */
   since = 0;
   /** Mode switches not yet applied because the replica was down or paused. */
   missed: readonly ModeTransition[] = [];
@@ -141,10 +138,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /**
-   * Returns the latest newly synced record among those that the protocol asked to be notified of, and stops tracking
-   * the synced ones.
-   */
+  /** Returns the latest newly synced record that needs a `synced` input, and forgets the other synced ones. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -157,10 +151,7 @@ export class Replica implements ReplicaView {
     return this.base + this.synced;
   }
 
-  /**
-   * True if a sync is needed: there are unsynced records, and either an outgoing message waits for them or the
-   * sync interval has passed.
-   */
+  /** True if there are unsynced records and a message waits for them or the sync interval has passed. */
   get wantsSync(): boolean {
     if (!this.unsynced) return false;
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
@@ -191,16 +182,12 @@ export class Replica implements ReplicaView {
     return this.base + this.records.length;
   }
 
-  /**
-   * Marks the first `count` records ever appended as durable. If that newly includes a snapshot, drops the records
-   * before it.
-   */
+  /** Marks the first `count` records ever appended as durable, and drops those before a newly durable snapshot. */
   sync(count: number): void {
     const before = this.synced;
     // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
     this.synced = Math.max(before, count - this.base);
-    // A periodic sync stays due while records remain unsynced, because this sync may have begun before they were
-    // appended.
+    // Keep a periodic sync due if records were appended while this sync was running.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;

@@ -103,7 +103,6 @@ export class Replicas implements HostPort {
     this.step(replica, input, { cause, depth: 0, index: 0 });
   }
 
-  /** Each host's queue length, including the input in service; 0 for hosts without a queue. */
   get queues(): readonly number[] {
     return this.hostQueues.map((hostQueue) => hostQueue?.length ?? 0);
   }
@@ -202,7 +201,7 @@ export class Replicas implements HostPort {
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // On a disk without latency, `beginSync` completes at once, so send the messages that waited for it too.
+    // Flush again, because on a disk without latency `beginSync` completes at once.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -246,10 +245,7 @@ export class Replicas implements HostPort {
     }
   }
 
-  /**
-   * Resumes a paused host: sends the messages whose disk syncs finished during the pause, then processes the
-   * backlog in order.
-   */
+  /** Resumes a host: sends the messages whose disk syncs ended during the pause, then processes the backlog. */
   resume(host: number): void {
     const { core } = this;
     core.traced(TRACED.resume, host);
@@ -358,7 +354,7 @@ export class Replicas implements HostPort {
     return this.disks[host]!.takesNoTime;
   }
 
-  /** Sends the effects whose records are now durable and delivers the `synced` input. Does nothing while paused. */
+  /** Sends the messages that waited for the disk and delivers the `synced` input, unless the replica is paused. */
   private flushSynced(replica: Replica): void {
     if (replica.paused) return;
     if (replica.held.length > 0) {

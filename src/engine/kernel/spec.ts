@@ -39,7 +39,6 @@ export interface HostSpec {
   readonly site: number;
   /** Duration of one group commit; null syncs instantly. */
   readonly disk: Delay | null;
-  /** Offset of the host's clock from true time. */
   readonly clockOffset: Micros;
   /** Microseconds that the clock gains per true second (negative: loses). Defaults to 0. */
   readonly clockDrift?: number;
@@ -108,13 +107,11 @@ export type ResolvedIntervention =
       readonly client: ClientId;
       readonly slot: Slot;
       readonly replica: ReplicaId;
-      /** Index of the client's new site. */
       readonly place: number;
     }
   | {
       readonly kind: 'members';
       readonly at: Micros;
-      /** Index of the service, and its new voting members. */
       readonly service: number;
       readonly members: readonly ReplicaId[];
     }
@@ -149,14 +146,10 @@ export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
   readonly at: Micros;
   readonly client: ClientId;
-  /**
-   * The value that the user returns, in the replica's place, to the client's next read. If null, the client's next
-   * request of any kind fails instead.
-   */
+  /** The value that the user returns to the client's next read. If null, the client's next request fails. */
   readonly tells: number | null;
 }
 
-/** An intervention on a single message, with the fields that identify the message in a scenario. */
 export interface ResolvedMessageIntervention {
   readonly kind: 'message';
   readonly at: Micros;
@@ -170,9 +163,7 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Index among the matching messages currently in flight, in send order. */
   readonly nth: number;
-  /**
-   * Set if this is the automatic release at the end of a timed hold. `nth` then holds the id of the message to release.
-   */
+  /** Set for the automatic release that ends a timed hold. `nth` is then the message's id. */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;
@@ -181,7 +172,7 @@ export interface ResolvedMessageIntervention {
 export interface FibreCondition {
   /** Probability that a message entering the link is lost, excluding storm losses. */
   readonly loss: number;
-  /** Extra latency each time a message crosses the link, in microseconds. */
+  /** Extra latency each time a message crosses the link. */
   readonly extra: Micros;
   /** End time of the current storm (a period of added delay and loss on the link), or null. */
   readonly stormUntil: Micros | null;
@@ -212,7 +203,7 @@ export interface Network {
     flying: readonly (Transit | undefined)[],
     draws: KeyedRandom,
   ): boolean;
-  /** Called `detectionDelay` after each change, so that routing reflects changes that have lasted that long. */
+  /** Updates the routing tables. Called `detectionDelay` after each cut or heal. */
   updateTables(now: Micros, flying: readonly (Transit | undefined)[], draws: KeyedRandom): void;
   /** Sets a link's loss probability (`loss`) or extra latency in microseconds (`extra`). */
   set(
@@ -246,7 +237,6 @@ export interface KernelSpec {
   /** Required if services call each other. */
   readonly calls?: CallsFor;
   readonly clients: ClientPort;
-  /** Access links, indexed by client. */
   readonly access: readonly AccessSpec[];
   readonly observers: readonly Observer[];
   /** Scripted interventions, with `at` > 0. Ties run in list order. */

@@ -32,10 +32,7 @@ export interface StreamPort {
   lose(packet: Transit, message: Transit): void;
 }
 
-/**
- * One connection's messages that await in-order delivery, as indices into the in-flight table. Those in `behind` have
- * arrived, but must wait for those in `missing`.
- */
+/** One connection's undelivered messages, as in-flight indices. Those in `behind` wait for those in `missing`. */
 interface Gaps {
   readonly missing: readonly number[];
   readonly behind: readonly number[];
@@ -79,10 +76,7 @@ export class Streams {
     return transit.waits;
   }
 
-  /**
-   * Called once a message is delivered or finally lost. Releases, in order, the later messages on its connection
-   * that waited only for it.
-   */
+  /** Called when a message is delivered or lost for good. Releases the later messages that waited only for it. */
   close(transit: Transit): void {
     const connection = connectionOf(transit);
     const gaps = this.gaps.get(connection);

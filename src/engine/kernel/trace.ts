@@ -57,7 +57,7 @@ function put(at: number, x: number): number {
 }
 
 export class Trace {
-  /** Low and high halves of the hash. Plain fields would be stored as floats and converted twice for each number. */
+  /** Low and high halves of the hash. A typed array, because plain fields would be stored as slower floats. */
   private readonly halves = Int32Array.of(0x243f6a88, 0x85a308d3);
   /** Cache of string hashes, shared by clones. */
   private readonly texts: Map<string, number>;
@@ -85,8 +85,7 @@ export class Trace {
     words[end + 4] = this.hashOf(transit.kind);
     end = put(put(end + 5, transit.serves), transit.reason.cause);
     if (carries.length > 0) end = this.putAll(end, carries);
-    // For the trace hash, use a client message's whole payload, but only the top-level numbers of a message between
-    // replicas.
+    // Hash a client message's whole payload, but only the top-level numbers of a message between replicas.
     if (numbers) end = this.putAll(end, numbers);
     else if (isClientLeg(transit)) end = this.putDeeply(end, payload);
     else end = this.putNumbers(end, payload as Fields);
@@ -164,7 +163,7 @@ export class Trace {
     if (typeof value !== 'object' || value === null) return from;
     let end = from;
     if (Array.isArray(value)) {
-      // Loop by index: a `for in` that has seen arrays becomes slower for objects too.
+      // Loop by index: using the objects' `for...in` loop on arrays too would slow it down in V8.
       for (let i = 0; i < value.length; i++)
         if (typeof value[i] === 'number') end = put(this.flushIfFull(end), value[i]);
       for (let i = 0; i < value.length; i++)

@@ -9,17 +9,13 @@ export interface DeathRecord {
 }
 
 export interface Reason {
-  /**
-   * The client attempt or timer that started this causal chain of messages: an `attemptCause` or `timerCause`
-   * value.
-   */
+  /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /** Distinguishes messages with the same `cause`. Each message sent in response derives its own index from this one. */
+  /** Distinguishes messages with the same `cause`. A response derives its index from this one. */
   readonly index: number;
 }
 
-/** Retransmission state of a lost message (see streams.ts). */
 export interface Resent {
   /** Number of lost packets. `since` and `lastLeft` are when the first and the last were sent. */
   readonly losses: number;
@@ -28,7 +24,7 @@ export interface Resent {
   /** Number of retransmission timeouts so far. `runsOutAt` is when the next one fires. */
   readonly timeouts: number;
   readonly runsOutAt: Micros;
-  /** Hashed into the retransmitted packet's random delay and loss, so that they differ from the original packet's. */
+  /** Salt that gives the retransmitted packet a different random delay and loss from the original. */
   readonly weather: number;
 }
 
@@ -56,13 +52,13 @@ function numberOf(messageClass: MessageClass): number {
   }
 }
 
-/** Describes a message's drop on the hop `leg` at time `at`. `where` is the position along the link, in thousandths. */
+/** Describes a drop on hop `leg` at time `at`. The result's `where` is in thousandths of the link's length. */
 export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord {
   const done = Math.floor((1000 * (at - leg.enter)) / (leg.exit - leg.enter));
   return { at, why, fibre: leg.fibre, where: leg.forward ? done : 1000 - done };
 }
 
-/** A message in transit. One object serves from send to delivery, since this is the most frequent allocation. */
+/** A message in transit. One object is reused from send to delivery, to keep allocations down. */
 export class Transit implements Flight {
   readonly service: number;
   readonly from: Endpoint;
@@ -84,10 +80,9 @@ export class Transit implements Flight {
   sentAt: Micros = 0;
   fromSite = -1;
   toSite = -1;
-  /** Time on the client access leg before and after the route; 0 if there is no such leg. */
+  /** Time on the client's access link at the start and at the end of the route; 0 if that end is not a client. */
   accessBefore: Micros = 0;
   accessAfter: Micros = 0;
-  /** The route, or a resolver that computes it on demand. */
   course: readonly Leg[] | RouteResolver = EMPTY_ROUTE;
   /** Arrival time, unless the message is dropped. */
   dueAt: Micros = 0;
@@ -95,11 +90,11 @@ export class Transit implements Flight {
   doom: DeathRecord | null = null;
   fate: Flight['fate'] = 'flying';
   death: DeathRecord | null = null;
-  /** Time of the valid queued event for this message. Events at other times are ignored. */
+  /** Time of this message's current queued event. Its events at other times are stale and ignored. */
   queuedAt: Micros = -1;
   /** Number of queued events that refer to this message. */
   queued = 0;
-  /** Null unless the message was lost and has not been delivered yet. */
+  /** Retransmission state; null unless the message was lost and is still undelivered. */
   resent: Resent | null = null;
   /** True if the message has arrived but is waiting for an earlier one (in-order delivery). */
   waits = false;
@@ -146,9 +141,7 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /**
-   * A number hashed into this message's random delay and loss, so that messages with the same cause get different ones.
-   */
+  /** Salt for this message's random delay and loss, so that messages with the same cause differ. */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

@@ -77,10 +77,7 @@ export class Transport implements StreamPort {
     return transit.twin(mixHash(transit.index, DUPLICATE));
   }
 
-  /**
-   * Handles the queued event of the in-flight message at index `place`. Returns the message if it arrives now;
-   * null if it is lost or delayed, or the event is stale.
-   */
+  /** Handles the queued event of in-flight message `place`. Returns the message if it arrives now, else null. */
   ring(place: number): Transit | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
@@ -106,10 +103,7 @@ export class Transport implements StreamPort {
     this.streams?.close(transit);
   }
 
-  /**
-   * Reports a lost packet to observers as a dropped copy of `message`, which itself stays in flight to be
-   * retransmitted.
-   */
+  /** Reports a lost packet to observers. `message` itself stays in flight, to be retransmitted. */
   lose(packet: Transit, message: Transit): void {
     packet.id = this.sent++;
     this.recordLoss(packet, { ...packet.doom!, why: 'resent' });
@@ -181,7 +175,7 @@ export class Transport implements StreamPort {
     this.followNetwork();
   }
 
-  /** After a network change, drops the messages that are lost now and reschedules the others affected. */
+  /** After a network change, drops the messages that it kills at once and reschedules the others it affects. */
   private followNetwork(): void {
     this.inFlight.places.forEach((transit, place) => {
       if (transit?.fate !== 'flying' || transit.endsAt === transit.queuedAt) return;

@@ -27,10 +27,7 @@ const MACHINES = CITIES.flatMap((city) => [1, 2, 3].map((rack) => `${city}-${rac
 
 type PlainLevel = Exclude<ConsistencyLevelName, 'SERIAL' | 'LOCAL_SERIAL'>;
 
-/**
- * Expected result per consistency level: 1 if a request succeeds in Mumbai while Delhi is cut off, with three replicas
- * per city.
- */
+/** Expected result per level: 1 if a request in Mumbai succeeds with Delhi cut off (three replicas per city). */
 const ANSWERS: Readonly<Record<PlainLevel, 0 | 1>> = {
   ONE: 1,
   TWO: 1,

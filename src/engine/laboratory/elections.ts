@@ -20,7 +20,7 @@ interface Cluster {
   /** Election timeout range, in ms. */
   readonly timeouts: readonly [min: number, max: number];
   readonly raft?: RaftScenarioSettings;
-  /** If true, the first server plays the old leader and crashes at the start. */
+  /** If true, the first server crashes at the start, like a failed leader. */
   readonly crash?: boolean;
 }
 

@@ -8,7 +8,6 @@ import type { Subject } from './subject.ts';
 export type ExperimentSample = Readonly<Record<string, readonly number[]>>;
 
 export interface ExperimentRow {
-  /** Id of this row of the experiment's results, unique within the experiment. */
   readonly row: string;
   readonly subject: Subject;
   readonly unit: 'ms' | 'share' | 'versions';
@@ -17,7 +16,6 @@ export interface ExperimentRow {
 }
 
 export interface Published extends ExperimentRow {
-  /** The value published in the paper. */
   readonly value: number;
   /** Allowed relative deviation from `value`, apart from sampling error; 0 means exact. */
   readonly tolerance: number;
@@ -33,7 +31,7 @@ export interface Experiment {
   /** The citation. Names and section numbers only, no sentences. */
   readonly source: { readonly paper: string; readonly where: string };
   readonly published: readonly Published[];
-  /** Number of runs in the browser. It may be too few for statistics that depend on rare events. */
+  /** Number of runs when the experiment is run in the browser; possibly too few for rare events. */
   readonly runs: number;
   readonly scenarios: Readonly<Record<string, Scenario>>;
 }
@@ -51,10 +49,7 @@ export function runExperiment(
   return sample;
 }
 
-/**
- * Estimates each of the experiment's quantities from the samples so far, with confidence intervals of `deviations`
- * standard deviations.
- */
+/** Estimates each quantity from the samples so far, with intervals of `deviations` standard deviations. */
 export function estimateRows(
   { published }: { readonly published: readonly ExperimentRow[] },
   samples: readonly ExperimentSample[],
@@ -74,10 +69,7 @@ export function estimateRows(
   }));
 }
 
-/**
- * Whether a measurement matches the published value. `open` means that the sampling error is still too large to
- * decide.
- */
+/** Whether a measurement matches the published value. `open`: the sampling error is too large to tell. */
 export type ExperimentFit = 'fits' | 'differs' | 'open';
 
 /**

@@ -46,7 +46,7 @@ function times(pair: Pair, read: number, write: number): Published[] {
   return [row('read', read), row('write', write)];
 }
 
-/** A published result: the share of reads that are fresh `t` ms after the write was acknowledged, with R = W = 1. */
+/** A published result: the share of reads that are fresh `t` ms after a write's acknowledgement (R = W = 1). */
 const fresh = (t: number, value: number, tolerance: number): Published => ({
   row: `fresh-${t}`,
   subject: { kind: 'fresh', t, r: 1, w: 1 },

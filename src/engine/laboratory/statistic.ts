@@ -9,7 +9,7 @@ export type Statistic =
 
 export interface Estimate {
   readonly value: number;
-  /** Confidence interval at the requested number of standard deviations. */
+  /** Bounds of the confidence interval. */
   readonly low: number;
   readonly high: number;
   readonly count: number;
@@ -34,8 +34,7 @@ export function estimate(
       return { value, low: value - error, high: value + error, count };
     }
     case 'quantile': {
-      // Distribution-free confidence interval: the number of samples below the true quantile is binomial, which gives a
-      // range of ranks.
+      // The number of samples below the true quantile is binomial, which gives a confidence interval of ranks.
       const { share } = statistic;
       const spread = deviations * Math.sqrt(count * share * (1 - share));
       const at = (rank: number): number =>

@@ -6,10 +6,7 @@ import type { VersionId } from '../model.ts';
 import type { DynamoRecord, DynamoVersion } from '../protocol/dynamo/types.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 
-/**
- * Returns each version's vector clock, indexed by replica. Reads the journals, so overwritten versions are
- * included.
- */
+/** Each version's vector clock, read from the journals so that overwritten versions are included. */
 export function vectorClocksOf({
   replicas,
 }: Simulation): ReadonlyMap<VersionId, readonly number[]> {

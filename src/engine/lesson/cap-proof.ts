@@ -33,7 +33,7 @@ export interface ProofWorld {
   readonly run: Run;
   readonly from: Micros;
   readonly until: Micros;
-  /** Clients that a running replica did not serve. Any entry means that availability is lost. */
+  /** Clients whose request a running replica refused. Any entry violates CAP availability. */
   readonly refused: readonly string[];
   readonly oneStory: boolean;
 }
@@ -102,10 +102,7 @@ export interface ProofAttempt {
   readonly worlds: readonly ProofWorld[];
 }
 
-/**
- * For the CAP proof exercise: simulates every plausible pair of replies from the two replicas, both with and without
- * the payment.
- */
+/** Simulates every plausible pair of replies in the CAP proof exercise, with and without the payment. */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
     .flatMap((confirms) => [...setup.balances, null].map((tells) => ({ confirms, tells })))
@@ -118,8 +115,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * For the CAP proof exercise: counts the pairs of replies that are consistent and available whether or not the payment
- * happened. `hears` means no partition, so the second replica knows which is the case.
+ * Counts the pairs of replies in the CAP proof exercise that are consistent and available both with and without the
+ * payment. With `hears` (no partition), the second replica may reply differently in the two cases.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

@@ -1,4 +1,4 @@
-/** Schema of a lesson draft: the captions, prediction questions (bets) and task that a teacher attaches to a run. */
+/** Schema of a lesson draft: the captions, prediction questions and task that a teacher adds to a run. */
 import * as v from 'valibot';
 import { readingOf } from './reading-names.ts';
 import { LESSON_LIMITS } from './types.ts';

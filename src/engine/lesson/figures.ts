@@ -25,7 +25,6 @@ export interface FigureBox {
 }
 
 export interface BoxRow {
-  /** Set if this row of the diagram shows a single payment. */
   readonly payment?: { readonly client: string; readonly amount: number; readonly at: Micros };
   readonly boxes: readonly FigureBox[];
 }
@@ -37,7 +36,7 @@ export interface QuorumRow {
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
-  /** The payment's outcome. A payment spans several diagram rows, and this is null in all but the last. */
+  /** The payment's outcome, set only in the last of the payment's diagram rows. */
   readonly outcome: Outcome | null;
 }
 
@@ -111,8 +110,7 @@ function quorums(seen: Observed): FigureData {
   )
     return reach(seen);
   const hosts = hostsOf(seen);
-  // The diagram needs to know which replicas acknowledged each write. Lesson runs do not record that, so replay the run
-  // with protocol events on.
+  // Replay with protocol events on: the diagram needs the replicas that acknowledged each write.
   const noted = createSimulation(
     { ...seen.simulation.run, interventions: [...seen.acts] },
     { notes: true },
@@ -198,7 +196,7 @@ function newest(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes: [sent, ...boxes] }] };
 }
 
-/** Diagram data, one row per run: the path from the paying client to the reading client, or else to the leader. */
+/** Diagram data, one row per run: the path from the payer to the reader, or to the leader if no client reads. */
 function paths(runs: readonly Observed[]): FigureData {
   const [payer] = runs.flatMap(paymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };
@@ -238,10 +236,7 @@ const latency = (runs: readonly Observed[]): FigureData => ({
   })),
 });
 
-/**
- * Computes the data for a lesson's diagram. `before` returns the previous run, and is called only for diagrams
- * that compare two runs.
- */
+/** Computes a lesson diagram's data. `before` supplies the previous run for diagrams that compare two. */
 export function figureDataOf(
   kind: FigureKind,
   seen: Observed,

@@ -39,7 +39,7 @@ export interface LessonReading {
   readonly kind: ReadingKind;
   /** Id of the client, host, site or invariant that the metric is about; '' for a metric of the whole run. */
   readonly subject: string;
-  /** True if the metric is taken from the lesson's previous run (its name has the prefix `before.`). */
+  /** True if the metric comes from the lesson's previous run (name prefix `before.`). */
   readonly before: boolean;
 }
 

@@ -16,7 +16,7 @@ export type LessonPart = 'see' | 'bet' | 'do' | 'say';
 export interface Scene extends RunMoment {
   readonly from: Micros;
   readonly part: LessonPart;
-  /** The lesson's previous run, as it was when a step replaced it with this one; null if there is none. */
+  /** The lesson's previous run, as it was when this one replaced it; null if there is none. */
   readonly before: RunMoment | null;
 }
 
@@ -38,10 +38,7 @@ function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPa
   return isLast && before !== 'see' ? 'say' : before;
 }
 
-/**
- * Returns the run and time span (`Scene`) of each lesson step. What the learner does in an exercise does not carry
- * into later steps.
- */
+/** The run and time span of each lesson step. A learner's actions in an exercise do not carry into later steps. */
 export function scenesOf(lesson: Lesson): readonly Scene[] {
   const scenes: Scene[] = [];
   let written = lesson.run;

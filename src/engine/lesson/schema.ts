@@ -215,7 +215,7 @@ function checkFree(
   return answers && !hasStakes ? refused('missing', 'acts') : null;
 }
 
-/** Validates the step's run, including every setting and intervention that its exercise offers. */
+/** Validates a lesson step's run, with every setting and intervention that its exercise offers. */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
   const offered = (exercise?.offers ?? []).map((act) => ({ ...act, at: until + 1 }));
   const whole = { ...own, interventions: [...own.interventions, ...offered] };
@@ -245,10 +245,7 @@ function checkStep(
     : unknown('words', unsaid, '');
 }
 
-/**
- * Validates a lesson without running it. Finding the correct answers to its prediction questions is left to
- * `walkLesson`.
- */
+/** Validates a lesson without simulating it; `walkLesson` finds the answers to its questions. */
 export function parseLesson(data: unknown): Parsed<Lesson> {
   const shape = parseShape(lessonSchema, data);
   const lesson = shape.ok ? completed(shape.value) : shape;

@@ -1,7 +1,4 @@
-/**
- * Maps the short metric names used in lessons, such as `delhi.answered`, to metric definitions (`Reading`).
- * README.md lists them.
- */
+/** Maps lessons' short metric names, such as `delhi.answered`, to metric definitions. See README.md. */
 import type { OperationRecord } from '../history/history.ts';
 import { breaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';
@@ -46,10 +43,7 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/**
- * The payment and read that the CAP proof exercise is about, taken from this run, or else from the lesson's
- * previous run.
- */
+/** The payment and read for the CAP proof exercise, from this run or else the lesson's previous one. */
 export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
@@ -63,10 +57,7 @@ function lastCut({ simulation: { scenario, now }, acts }: Observed): number {
 const PAID = { change: 'pay', outcome: 'ok', above: 0 } as const;
 const MEDIAN = { measure: 'latency', percentile: 50 } as const;
 
-/**
- * Builds the metric for each short name. The second argument is the client, host or site in front of the name,
- * such as `delhi` in `delhi.answered`.
- */
+/** Builds the metric for each short name. The second argument is the name's prefix: `delhi` in `delhi.answered`. */
 const SHORT_FORMS = {
   sees: (_, client) => ({ measure: 'lastRead', client }),
   told: (_, client) => ({ measure: 'amount', client, ...PAID }),
@@ -108,7 +99,7 @@ const SHORT_FORMS = {
 
 const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kind in SHORT_FORMS;
 
-/** Lessons count in whole milliseconds, and in whole percent rounded down. */
+/** Evaluates a lesson metric, in whole milliseconds or whole percent (rounded down) where those are its unit. */
 function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): number | null {
   const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
   const { unit } = LESSON_READINGS[kind];
@@ -136,7 +127,7 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts the violations of invariant `id` in the displayed service, without allowing the replicas time to converge.
+    // Counts violations of invariant `id` in the displayed service, with no grace period for convergence.
     case 'broken':
       return breaches(
         id as InvariantName,
@@ -149,10 +140,7 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
   }
 }
 
-/**
- * Evaluates the named metrics; unknown names give null. Names that start with `before.` are measured in the
- * lesson's previous run.
- */
+/** Evaluates the named metrics (null if unknown). Names starting with `before.` use the previous run, `left`. */
 export function readAll(
   names: readonly string[],
   seen: Observed,

@@ -13,33 +13,26 @@ export type LessonReadings = ReadingValues;
 type Untimed<Act> = Act extends Intervention ? Omit<Act, 'at'> : never;
 
 export type LessonIntervention = Untimed<Intervention>;
-/** An intervention with its delay from the start of the step. */
 export type TimedLessonIntervention = LessonIntervention & { readonly after: Micros };
 
 export interface BetOption {
-  /**
-   * The key of the option's label in the lesson's texts (`words`). If absent, the page describes the option's
-   * first condition.
-   */
+  /** Text key of the option's label. If absent, a label is generated from the first condition. */
   readonly say?: string;
   /** The option is correct if all these conditions hold at the end of the step. */
   readonly if: readonly Condition[];
   /** Text key of the feedback for learners who chose this option, if it is wrong. */
   readonly reply?: string;
-  /**
-   * Text key of the explanation of why this option is correct. Shown unless the learner gets feedback on a wrong answer
-   * (`reply`).
-   */
+  /** Text key of why this option is correct. Not shown if the learner gets wrong-answer feedback (`reply`). */
   readonly why?: string;
 }
 
 export interface Bet {
-  /** Text key of the question. If absent, the page shows the name of the first metric that the options test. */
+  /** Text key of the question. Defaults to the name of the first metric that the options test. */
   readonly ask?: string;
   readonly options: readonly BetOption[];
 }
 
-/** A setting that the learner chooses. The page can also try all its values automatically. */
+/** A setting whose value the learner chooses in an exercise. The app can also try all values automatically. */
 export interface Dimension {
   readonly say: string;
   readonly path: string;
@@ -53,15 +46,12 @@ export interface Exercise {
   /** Maximum number of interventions. */
   readonly hands?: number;
   readonly hint?: string;
-  /** Alternative captions. The first whose conditions hold in the learner's run replaces the step's caption. */
+  /** Captions that replace the lesson step's own. The first whose conditions hold in the learner's run is shown. */
   readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
   /** Interventions that get their own button. */
   readonly offers?: readonly LessonIntervention[];
   readonly space?: readonly Dimension[];
-  /**
-   * If set, this is the CAP proof exercise, in which the learner chooses the replies of two replicas; see
-   * cap-proof.ts.
-   */
+  /** Set for the CAP proof exercise, in which the learner chooses two replicas' replies (cap-proof.ts). */
   readonly answers?: true;
 }
 
@@ -72,36 +62,27 @@ export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
 export const FIGURES = ['reach', 'quorums', 'writes', 'sum', 'newest', 'paths', 'latency'] as const;
 export type FigureKind = (typeof FIGURES)[number];
 
-/** A diagram of the run at the end of a step. */
+/** A diagram of the run, shown at the end of a lesson step. */
 export interface LessonFigure {
   readonly kind: FigureKind;
-  /** The key of the diagram's title in the lesson's texts (`words`). */
+  /** Text key of the diagram's title. */
   readonly say: string;
   /** For a diagram that compares two runs: the text keys of the names of the previous and the current run. */
   readonly runs?: readonly string[];
 }
 
 export interface LessonStep {
-  /** The key of the caption in the lesson's texts (`words`). If absent, the page describes the step's interventions. */
+  /** Text key of the caption. If absent, one is generated from the lesson step's interventions. */
   readonly say?: string;
   /** Shows the caption in the largest type that fits. */
   readonly large?: true;
   /** Restarts the run from time zero with the same seed. */
   readonly again?: true;
-  /**
-   * Overrides of the run's configuration from this step on. Earlier steps' interventions are replayed under them,
-   * unless `again` restarts the run.
-   */
+  /** Changes to the run's configuration from this lesson step on. Earlier interventions are replayed unless `again`. */
   readonly run?: Partial<LessonRun>;
-  /**
-   * Start time. Defaults to the end of the previous step or, if `again` restarts the run, to the lesson's start
-   * time.
-   */
+  /** Start time. Defaults to the previous lesson step's end or, with `again`, to the lesson's start. */
   readonly starts?: Micros;
-  /**
-   * From this step on, the service and key shown on the map and on the clients' phone screens, and used for
-   * metrics.
-   */
+  /** The service and key to display and measure from this lesson step on. */
   readonly shown?: ScenarioFocus;
   /** Pauses the simulation until the learner triggers the step's first intervention. */
   readonly gate?: 'hand';
@@ -125,10 +106,9 @@ export interface Lesson {
   readonly version: 1;
   readonly id: string;
   readonly run: LessonRun;
-  /** Start time of the first step. */
   readonly starts: Micros;
   readonly steps: readonly LessonStep[];
-  /** Texts by language. Built-in lessons keep theirs in the page's translation catalogues. */
+  /** Texts by language. Built-in lessons keep theirs in the app's translation catalogues. */
   readonly words?: Readonly<Partial<Record<'en' | 'hi-Latn' | 'hi', LessonWords>>>;
 }
 

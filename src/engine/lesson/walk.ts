@@ -15,7 +15,7 @@ import type { Exercise, FigureKind, Lesson, LessonStep, LessonReadings } from '.
 import { checkAllProofReplies } from './cap-proof.ts';
 import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
 
-/** Simulates runs up to a given time. Continues the last simulation if the requested run merely extends it. */
+/** Simulates lesson runs, continuing the last simulation if the requested run only extends it. */
 export class LessonRunner {
   private last: { readonly run: Run; readonly simulation: Simulation } | null = null;
 
@@ -76,7 +76,7 @@ export interface ProofExercise {
 
 export interface StepResult {
   readonly readings: LessonReadings;
-  /** True if the step's `holds` conditions are met, so its caption is accurate. */
+  /** True if the conditions that make the lesson step's caption accurate are met. */
   readonly holds: boolean;
   /** Indices of the correct answers to the step's prediction question: exactly one in a valid lesson. */
   readonly right: readonly number[];

@@ -7,10 +7,7 @@ import { ByOperation } from '../history/by-operation.ts';
 import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
-/**
- * A version's node in the ancestry graph, shared by clones. Immutable except for `met`, the id of the last search
- * that visited it, which is safe to share because searches never interleave.
- */
+/** A version in the ancestry graph. Clones share it; only `met`, the id of the last search to visit it, changes. */
 interface VersionNode {
   readonly parents: readonly VersionId[];
   /** Order of first appearance on a replica (parents before children); -1 if it has not appeared. */
@@ -46,7 +43,7 @@ export class Ancestry {
     if (!contexts) this.contexts.set(key, (contexts = []));
     const known = contexts[client] ?? NONE;
     if (known.includes(version)) return;
-    // Drop the versions that `version` descends from only once the list is long; doing so on every call is too slow.
+    // Prune the ancestors of `version` only once the list is long; doing it on every call is too slow.
     const news =
       known.length < CONTEXT_PRUNE_SIZE
         ? known
@@ -101,10 +98,7 @@ export class Ancestry {
     return copy;
   }
 
-  /**
-   * Visits `version` and its ancestors until `ends` returns true. To save time, skips versions whose creation order is
-   * below `oldest`.
-   */
+  /** Visits `version` and its ancestors until `ends` returns true, skipping those created before `oldest`. */
   private search(
     version: VersionId,
     oldest: number,

@@ -6,7 +6,6 @@ import type { Availability, Measures } from './measures.ts';
 
 type Formal = 'total' | 'sticky' | 'majority';
 type Count = { answered: number; closed: number };
-/** Sentinel id: no operation has it. */
 const NO_OPERATION: OperationId = 0;
 const none = (): Count => ({ answered: 0, closed: 0 });
 const copied = (counts: readonly Count[]): Count[] => counts.map((count) => ({ ...count }));
@@ -20,10 +19,7 @@ export class AvailabilityMeter {
   private open = 0;
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
-  /**
-   * By client: `waiting` is its pending operation, and `holding` a bit mask of the availability metrics that will count
-   * it.
-   */
+  /** By client: its pending operation, and a bit mask of the availability metrics that will count it. */
   private waiting: OperationId[] = [];
   private holding: number[] = [];
 
@@ -55,7 +51,7 @@ export class AvailabilityMeter {
     const yes = isServed(record);
     add(this.byPlace, record.place, yes);
     const all = this.holding[record.client]!;
-    // A request that reached no live replica counts towards no availability metric: no system could have served it.
+    // No availability metric counts a request that reached no live replica: no system could have served it.
     const marks = (all & MARK.total) === 0 ? 0 : all;
     this.waiting[record.client] = NO_OPERATION;
     const { total, sticky, majority } = this.formal;

@@ -8,16 +8,12 @@ export interface ServiceCallHop {
   readonly act: string;
   readonly askedAt: Micros;
   readonly attempts: number;
-  /** When the call first timed out; null if it never did. */
   readonly silentAt: Micros | null;
   /** The first reply that a leader received; null if there is none yet. */
   readonly answer: { readonly yes: boolean; readonly at: Micros } | null;
 }
 
-/**
- * The shape of the `called` and `call-returned` events that a Raft leader reports, copied here to avoid importing
- * the protocol.
- */
+/** The `called` and `call-returned` events of a Raft leader, redeclared to avoid importing the protocol. */
 interface CallNote {
   readonly kind: string;
   readonly id: OperationId;
@@ -51,10 +47,7 @@ export class CallPaths implements Observer {
   }
 }
 
-/**
- * Updates the record of a service-to-service call with a reply or timeout, or with another attempt if `answer` is
- * undefined.
- */
+/** Updates a call's record with a reply or a timeout, or with a retry if `answer` is undefined. */
 function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) return { ...hop, attempts: hop.attempts + 1 };
   if (answer === 'silent') return { ...hop, silentAt: hop.silentAt ?? now };

@@ -111,7 +111,7 @@ export class Causes {
     return copy;
   }
 
-  /** Called when a service switches protocol. One of the two is not Raft, so stale replies are possible from now on. */
+  /** Called on a protocol switch. The old or the new protocol is not Raft, so stale replies become possible. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -176,7 +176,7 @@ export class Causes {
     const { reader, missed } = readerOf(violation, history, orderOf);
     const write = missed === undefined ? undefined : history.operation(missed);
     if (violation.kind === 'thin-air') return { kind: 'bug' };
-    // If any operation involved is a local Raft read, which may be stale by design, the violation is not a bug.
+    // A local Raft read may be stale by design, so a violation that involves one is not a bug.
     const hasLocalRead = violation.operations.some((id) => this.localReads.has(id));
     if (!reader) return { kind: hasLocalRead ? 'lag' : 'bug' };
     const replica = this.leases.answeredBy(reader.id);
@@ -252,10 +252,9 @@ export class Causes {
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // How late the write was: measured from the reply if it arrived after that, otherwise from the start of the read.
+    // The write's lag is measured from the reply if the write arrived after it, else from the read's start.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
-    // The moment to show the user: the reply if the write arrived after it, otherwise a time when the write was still
-    // in flight.
+    // The time to show the user: the reply if the write arrived after it, else while the write was in flight.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
     return { cause: { kind: 'lag', lag, ...sent, at, ...(waits && { waited: waits.why }) }, dueAt };
@@ -280,13 +279,11 @@ export class Causes {
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The replica kept the reading operation's own write, so the missed write arrived only after that operation had
-      // read.
+      // The replica kept the reader's own write, so the missed write must have arrived after the reader's read.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // No other version won, so this was a fallback replica that had already handed the write off. Find why the write
-    // was out of reach.
+    // No other version won, so this fallback replica had already handed the write off. Find why it was unreachable.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -299,10 +296,7 @@ export class Causes {
     return this.missing({ ...miss, reader: late, write: early, depth: depth + 1 });
   }
 
-  /**
-   * Returns a write's coordinator and start time. If these were not recorded because the service still ran Raft,
-   * uses the replica that the client asked.
-   */
+  /** A write's coordinator and start time. Raft writes have no record, so it uses the replica that the client asked. */
   private originOf(write: OperationRecord): Origin | undefined {
     const service = this.serviceOf(write);
     const slot = service?.agreesBy === 'log' ? service.slots[write.replica] : undefined;
@@ -376,10 +370,7 @@ export class Causes {
     return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /**
-   * Finds a fault during [`from`, `to`] that held back messages between replica `slot` and one of `others`, or
-   * paused any of them.
-   */
+  /** Finds a fault in [`from`, `to`] that held messages between `slot` and `others`, or paused one of them. */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

@@ -12,10 +12,7 @@ import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
 type Stamp = readonly [number, number];
-/**
- * What a service's replicas must reach to converge: the highest log index (Raft) or each key's newest timestamp
- * when measuring began.
- */
+/** The state that replicas must reach to converge: Raft's highest log index, or each key's newest timestamp. */
 type Target = {
   /** If the log has forked, the rank of the branch to which `index` refers. */
   readonly branch: number;
@@ -60,20 +57,14 @@ export class Convergence {
     return this.at;
   }
 
-  /**
-   * The time since which lagging replicas have made no progress, after allowing for messages in flight. Null if none
-   * lags, or before measuring begins.
-   */
+  /** Since when lagging replicas have made no progress, allowing for message delays. Null if none is known to lag. */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
       ? this.lastActivityAt + SYNC_HOPS * this.slowest
       : null;
   }
 
-  /**
-   * True if convergence is measured from a heal or restart, rather than from the default of 10 s before the end of
-   * the run.
-   */
+  /** True if convergence is measured from a heal or restart, not from 10 s before the run's end. */
   get healedBefore(): boolean {
     return this.healed;
   }
@@ -106,10 +97,7 @@ export class Convergence {
     this.begin(now, replicas);
   }
 
-  /**
-   * Called on a mode switch. If convergence is being measured, recomputes the state that replicas must reach under
-   * the new protocol.
-   */
+  /** Called on a mode switch. Recomputes the state that replicas must reach, if measuring has begun. */
   switched(now: Micros, replicas: readonly ReplicaView[]): void {
     if (this.lagging) this.begin(now, replicas);
   }
@@ -124,10 +112,7 @@ export class Convergence {
     return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
   }
 
-  /**
-   * Called before the events at `now`. If nothing has healed, starts measuring convergence 10 s before the end of
-   * the run.
-   */
+  /** Called before the events at `now`. Without a heal, starts measuring 10 s before the run's end. */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
     if (!this.healed && this.lagging === null && now > start && start >= 0) {
@@ -145,7 +130,7 @@ export class Convergence {
     if (SYNC_CLASSES.has(messageClass)) this.lastActivityAt = death!.at;
   }
 
-  /** Called after a replica's step. `anew` is true for its first step after booting. */
+  /** Called after a replica handles an input. `anew` is true for its first input after booting. */
   stepped(now: Micros, replica: ReplicaView, anew: boolean): void {
     if (!this.lagging?.size) return;
     const { slot, protocol, state } = replica;
@@ -189,8 +174,7 @@ export class Convergence {
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
       if (own !== branch) return own > branch ? 0 : Infinity;
-      // The lag is the number of unapplied log entries, plus any versions from before a switch to Raft that are not in
-      // the log yet.
+      // Lag is the unapplied log entries, plus versions from before a switch to Raft that are not yet logged.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }

@@ -27,7 +27,7 @@ export class CrashedState {
     this.heldAtCrash[slot] = had;
   }
 
-  /** Records the versions lost in the crash: those that the recovered state `has` does not descend from. */
+  /** Records as lost in the crash each version held before it that the recovered state `has` does not include. */
   restarted(slot: Slot, has: Held, ancestry: Ancestry): void {
     const had = this.heldAtCrash[slot] ?? NOTHING;
     this.heldAtCrash[slot] = NOTHING;

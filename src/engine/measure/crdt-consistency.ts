@@ -14,11 +14,10 @@ export interface CrdtMismatch {
   readonly slots: readonly [Slot, Slot];
 }
 
-/** Measures of CRDT keys, present if the scenario has any. */
 export interface CrdtMeasures {
   /** The first case of two replicas with the same updates and different values. */
   readonly unlike: CrdtMismatch | null;
-  /** Number of times that two replicas had merged the same updates, so that their values could be compared. */
+  /** Number of comparisons made between replicas that had merged the same updates. */
   readonly compared: number;
   /** Total overselling: the sum, over all stock counters, of how far each fell below zero at worst. */
   readonly belowZero: number;
@@ -38,7 +37,6 @@ export class CrdtConsistencyMeter {
   private least = new Map<string, number>();
   /** Number of comparisons between replicas, keyed by "service/key". */
   private compared = new Map<string, number>();
-  /** By replica index: the applied log index at the last check. */
   private readonly applied: number[] = [];
   unlike: CrdtMismatch | null = null;
 
@@ -72,7 +70,7 @@ export class CrdtConsistencyMeter {
 
   stepped(now: Micros, slot: Slot, { protocol, state }: ReplicaView): void {
     if (!state) return;
-    // Most Raft steps are heartbeats that change no key, so skip them.
+    // Skip Raft inputs that applied no log entry, such as heartbeats.
     const applied = protocol.agreesBy === 'log' ? protocol.facts(state).lastApplied : 0;
     if (applied > 0 && applied === this.applied[slot]) return;
     this.applied[slot] = applied;
@@ -82,8 +80,7 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // Skip values without a CRDT hash (`mark`): they come from a replicated log, whose total order is checked
-      // separately.
+      // Skip values without a CRDT hash (`mark`): they come from a replicated log, which is checked separately.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
       // Identify the set of merged updates by its version vector, not by its hash (`mark`), which may collide.

@@ -12,7 +12,6 @@ interface CutInterval {
 
 export class CutIntervals {
   private readonly world: World;
-  /** Immutable, so clones share it. */
   private list: readonly CutInterval[];
 
   constructor(world: World, list: readonly CutInterval[] = []) {

@@ -37,10 +37,7 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
   return { replicas: behind.size, keys: count, differing };
 }
 
-/**
- * Identifies a value. A CRDT uses the hash of all its changes (`mark`), because its id names only the latest
- * change.
- */
+/** Identifies a value. A CRDT's `id` names only its latest change, so use `mark`, the hash of all changes. */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 
 /** Fast path for the usual case: checks agreement without listing each replica's versions. */

@@ -11,7 +11,6 @@ export interface FaultInterval {
 }
 
 export class FaultIntervals {
-  /** Immutable, so clones share it. */
   private list: readonly FaultInterval[];
 
   constructor(list: readonly FaultInterval[] = []) {

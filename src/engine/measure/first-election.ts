@@ -2,7 +2,7 @@ import type { Micros } from '../model.ts';
 
 export interface FirstElection {
   readonly at: Micros;
-  /** True if the first term with a candidate elected no leader. */
+  /** True if the first election had no winner (a split vote). */
   readonly split: boolean;
 }
 

@@ -34,7 +34,7 @@ export function breaches(
     case 'linearizable':
       return violations.length;
     case 'no-double-spend':
-      // A fork is two successful payments from the same version of a balance.
+      // A `fork` violation is two successful payments from the same version of a balance.
       return violations.filter(({ kind }) => kind === 'fork').length;
     case 'converged':
       return due && convergedAt === null ? 1 : 0;

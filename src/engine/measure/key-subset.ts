@@ -16,10 +16,7 @@ import type { World } from './world.ts';
 export interface KeySubset {
   readonly service: string;
   readonly has: (key: Key) => boolean;
-  /**
-   * If true, also counts payments on this service's accounts that clients sent through another service, such as a
-   * payment switch.
-   */
+  /** If true, includes payments on this service's accounts that clients sent through another service. */
   readonly hasFrontServices?: boolean;
   /** @deprecated Like `hasFrontServices`, and adds a `bill` to the measures. */
   readonly isBilled?: boolean;
@@ -63,7 +60,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
     (one) =>
       hasReadResult(one) &&
       one.finishedAt > now - FRESHNESS_WINDOW &&
-      // Staleness is not defined for CRDTs.
+      // Skip CRDT keys, for which staleness is not defined.
       merges?.(one.service, one.op.key) !== true,
   );
   const concerns = (id: OperationId): boolean => {

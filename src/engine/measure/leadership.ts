@@ -13,10 +13,7 @@ export interface Leaders {
   readonly service: string;
   /** Number of elections won after the first. */
   readonly changes: number;
-  /**
-   * Total time without a leader; `longest` is the longest gap. The wait for the first leader counts only if none
-   * was ever elected.
-   */
+  /** Total and longest time without a leader. The initial election is excluded unless it never ended. */
   readonly leaderless: Micros;
   readonly longest: Micros;
 }
@@ -86,8 +83,7 @@ export class LeadershipMeter implements Observer {
     if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // If a leader is deposed without a visible fault, the leaderless period starts when that leader was last heard
-    // from.
+    // If a leader is deposed without a visible fault, the gap starts when it was last heard from.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;

@@ -21,7 +21,7 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // Record the version that this write read first: it may come later in the history, since writes can overlap.
+      // Process the write that this one read from first: writes overlap, so it may come later in the history.
       learn(seen);
       ancestry.descends(id, seen.id);
     }

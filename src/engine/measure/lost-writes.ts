@@ -34,19 +34,16 @@ export class LostWrites {
   private slots: ReadonlyMap<string, readonly Slot[]>;
   private switches: ReadonlyMap<string, Switched> = new Map();
   private ancestry = new Ancestry();
-  /** By replica index: the version of each key after the replica's last step. */
+  /** By replica index: the replica's latest known version of each key. */
   private held: Map<Key, VersionId>[];
-  /** By replica index: true if the replica's last step ran under Raft. */
+  /** By replica index: true if the replica was running Raft when it handled its last input. */
   private wasLogged: boolean[] = [];
   private crashedState = new CrashedState();
   /** Each version's timestamp when it first appeared on a Dynamo replica. */
   stamps = new Stamps();
   /** Acknowledged writes with no copy or descendant on a live replica. They may still reappear. */
   private suspects = new Map<Key, Set<VersionId>>();
-  /**
-   * The possibly lost writes to re-evaluate. The others are skipped until something relevant changes, because
-   * hundreds may be waiting for hints during a partition.
-   */
+  /** The possibly lost writes that need rechecking. Checking all would be slow: a partition can leave hundreds. */
   private toRecheck = new Set<VersionId>();
   private found = new ChunkedList<LostWrite>();
   private lost = new ByOperation<true>();
@@ -81,22 +78,15 @@ export class LostWrites {
     return copy;
   }
 
-  /**
-   * Called when a client invokes an operation. For a blind write, records that it descends from everything the
-   * client has seen.
-   */
+  /** Called on invocation. Records that a blind write descends from everything its client has seen. */
   began(record: OperationRecord): void {
     if (record.op.f !== 'write' || this.slotsOf(record).length === 0) return;
     this.ancestry.begin(record.id, record.client, record.op.key);
   }
 
-  /**
-   * Called before a coordinator processes a request. `there` lists the replicas whose current version a blind write
-   * would overwrite.
-   */
+  /** Called before a coordinator handles a request. A blind write overwrites the versions on the replicas `there`. */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // If the write's version already exists, this is a retry through another coordinator, and it may overwrite further
-    // versions.
+    // An existing version means a retry through another coordinator, which may overwrite more versions.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -109,7 +99,7 @@ export class LostWrites {
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
-    // Session context is needed only if the scenario has blind writes.
+    // What a session has seen matters only if the scenario has blind writes.
     const { overwrites } = this.world;
     if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
@@ -174,10 +164,7 @@ export class LostWrites {
     }
   }
 
-  /**
-   * Called after a replica's step. Returns the versions that appeared for the first time. `changed` lists the keys
-   * that may have changed; null means all.
-   */
+  /** Called after a replica handles an input; returns the new versions. `changed`: the keys to check, null for all. */
   stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
     const view = watched.replicas[slot];
     if (!view?.state) return NONE;
@@ -192,8 +179,7 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // Skip versions written by service-to-service calls, which go through Raft and cannot be lost, and keys that
-      // this replica does not own.
+      // Skip versions written by calls between services (Raft cannot lose them) and keys this replica does not own.
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -204,15 +190,13 @@ export class LostWrites {
       if (this.ancestry.born(version)) {
         newborn = appended(newborn, version);
         this.describeBirth(versionsOn(view)(key), version);
-        // In a log, each version descends from the previous one, whether or not it read it.
+        // Under Raft each version descends from the previous one, even if its write did not read it.
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // Take the version that this write read from the replica: the history lacks it if the write was never
-      // acknowledged.
+      // Take the version that this write read from replica state: the history lacks it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // A switch away from Raft applies several log entries in one step, so link the skipped version `seen` to the
-      // previous one.
+      // Leaving Raft applies several log entries at once, so `seen` was never observed. Link it to `before`.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -273,10 +257,7 @@ export class LostWrites {
     }
   }
 
-  /**
-   * After `version` is replaced on a replica, marks it and its ancestors as possibly lost, unless they survive
-   * elsewhere.
-   */
+  /** Marks a replaced `version` and its ancestors as possibly lost, unless they survive on another replica. */
   private suspectFrom(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
@@ -305,8 +286,8 @@ export class LostWrites {
   }
 
   /**
-   * Updates the possibly lost writes after a replica stores `version`: clears those it descends from, and queues for
-   * rechecking those older than every replica's version.
+   * Called when a replica stores `version`. Its ancestors are no longer possibly lost, and possibly lost writes older
+   * than every replica's version are queued for a recheck.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -373,8 +354,7 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // The version to report as having replaced the write: one with a later timestamp, or else the newest that any
-    // replica holds.
+    // Report a version with a later timestamp as the replacement, or else the newest that any replica holds.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {

@@ -57,9 +57,8 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** Equals `missed` once some service can lose or miss writes; null until then, to save notifying it of every event. */
+  /** Same as `missed`, but null until some service can miss writes, to avoid notifying it of every event. */
   private activeMissed: MissedWrites | null;
-  /** Null if the scenario has no CRDT keys. */
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
   private sampler = new Sampler();
@@ -307,10 +306,7 @@ export class Measurer implements Observer {
     this.missed?.switching(service, this.attached());
   }
 
-  /**
-   * Called on a switch of consistency mode. Starts a new checking period (epoch), so that each mode's guarantees
-   * are checked separately.
-   */
+  /** Called on a mode switch. Starts a new checking period (`epoch`), so that each mode is judged separately. */
   switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
     if (protocol === null) return;
@@ -345,8 +341,7 @@ export class Measurer implements Observer {
     const sinceSwitch = later ? later.push(event) : inAll;
     // If the whole run is linearizable, so is the part since the switch.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Use a violation from either checker (whole run, or since the last protocol switch): each may find one that the
-    // other misses.
+    // Consult both checkers (whole run, and since the protocol switch): each can find violations the other misses.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
@@ -385,7 +380,7 @@ export class Measurer implements Observer {
     return this.missed?.orderOf(a, b);
   }
 
-  /** Starts a new checking period (epoch), with a fresh verdict, if the replicas have just converged after a heal. */
+  /** Starts a new checking period (`epoch`) if the replicas have just converged after a heal. */
   private turnEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;

@@ -1,4 +1,4 @@
-/** Types of a run's measures. All derive from the history; those marked "from replica state" also read the replicas. */
+/** Types of a run's metrics. They derive from the history unless marked "from replica state". */
 import type { SessionViolation, Verdict, Violation } from '../checker/verdict.ts';
 import type { HostPair } from '../kernel/pairs.ts';
 import type { Slot } from '../kernel/ports.ts';
@@ -22,17 +22,11 @@ export interface ViolationCause {
   readonly fibre?: number;
   /** For the cause `cut`, if no message was dropped: indices of the links that were cut at the time. */
   readonly cut?: readonly number[];
-  /**
-   * For the cause `cut`, if no message was sent: a replica that had the version but could not reach the one that was
-   * read.
-   */
+  /** For the cause `cut`, if no message was sent: a replica that had the version but was cut off from the reader's. */
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
-  /**
-   * For the cause `cut`, if traffic between two hosts was blocked: their indices (from, to). Set instead of `fibre` and
-   * `cut`.
-   */
+  /** For the cause `cut`, if two hosts were blocked instead of a link being cut: their indices (from, to). */
   readonly pair?: HostPair;
   /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
   readonly waited?: 'held' | 'paused';
@@ -50,7 +44,7 @@ export interface ViolationCause {
 }
 export interface FoundViolation extends Violation {
   readonly cause: ViolationCause;
-  /** Set if this is a violation only when operations from before a switch of consistency mode are included. */
+  /** Set if the violation depends on operations from before a consistency mode switch. */
   readonly inherited?: true;
 }
 
@@ -58,7 +52,6 @@ export interface LostWrite {
   readonly version: VersionId;
   readonly key: Key;
   readonly data: number | null;
-  /** The version that replaced the lost write, if any. */
   readonly replacedBy: VersionId;
   readonly at: Micros;
   readonly cause: 'concurrent-lww' | 'skew' | 'mode-switch' | 'crash' | 'rollback';
@@ -73,18 +66,15 @@ export interface Availability {
 /** A period of the run during which reachability between sites does not change. */
 export interface Period {
   readonly since: Micros;
-  /** Null for the current period. */
   readonly until: Micros | null;
   /** Indices of the links that were cut when the period began. */
   readonly cut: readonly number[];
   /** Requests that began and ended in the period, by partition side (id: its lowest site index). */
   readonly sides: readonly (Availability & { readonly id: number })[];
-  /** The period's requests by the site index of their client. */
   readonly byPlace: readonly Availability[];
 }
 
 export interface SecondSummary {
-  /** Start time of this one-second bucket. */
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
@@ -102,10 +92,7 @@ export interface MeterSample {
   readonly sent: number;
   readonly serving: number;
   readonly lost: number;
-  /**
-   * Number of live replicas behind the newest version; `keys` counts divergent keys. Read from replica state, not
-   * from the history.
-   */
+  /** Numbers of outdated live replicas (`behind`) and of divergent keys (`keys`), from replica state. */
   readonly behind: number;
   readonly keys: number;
   /** Number of live replicas that lack the newest version, by service. Set only if there are several services. */
@@ -164,10 +151,7 @@ export interface ReplicaDivergence {
   }[];
 }
 
-/**
- * The number of hints stored at `holder` for the unreachable `owner`. Read from replica state, not from the
- * history.
- */
+/** Number of hints stored at `holder` for the unreachable `owner`, from replica state. */
 export interface HintsWaiting {
   readonly holder: Slot;
   readonly owner: Slot;
@@ -192,9 +176,9 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
   readonly verdict: Verdict;
   readonly violations: readonly FoundViolation[];
-  /** Verdict on operations begun since the last protocol switch. Equals `verdict` if there was none. */
+  /** Linearizability of the operations begun since the last protocol switch, or of all if there was none. */
   readonly underRule: Verdict;
-  /** Verdict since the latest of: the start, a mode switch, or convergence after a heal. */
+  /** Linearizability since the latest of: the start, a mode switch, or convergence after a heal. */
   readonly epoch: {
     readonly since: Micros;
     readonly switched: boolean;
@@ -214,7 +198,6 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly lostWrites: readonly LostWrite[];
   /** Time spent in split brain (several primaries at once). Absent until a replica has forced a takeover. */
   readonly splitBrains?: SplitBrains;
-  /** Each operation's `MARK` bits, by position in the history. */
   readonly marks: Uint8Array;
   readonly samples: MeterSamples;
   /** True if all live replicas currently hold the same version of every key. */

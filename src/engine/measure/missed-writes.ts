@@ -40,9 +40,8 @@ export class MissedWrites {
   private propagation = new Propagation();
   private causes: Causes;
   private lostWrites: LostWrites;
-  /** The version-carrying message just delivered, until its replica has processed it. */
+  /** A delivered message that carries versions and that its replica has not processed yet. */
   private arriving: Flight | null = null;
-  /** By service: the time of its last switch of protocol. */
   private switchedOver: ReadonlyMap<number, Micros> = new Map();
   /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
   private undone: readonly LostWrite[] = [];
@@ -108,8 +107,7 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // After a log fork, the cause is a rollback if the missed write was rolled back, or if nothing else explains the
-    // violation.
+    // After a log fork, blame a rollback if the missed write was rolled back or no other cause was found.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -152,15 +150,13 @@ export class MissedWrites {
   ): void {
     const { state, protocol, service } = replicas[slot]!;
     if (!state || !this.mayMiss(service)) return;
-    // Only writes create versions to track.
     if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
     // Under Raft, the log order later decides which version a write replaces, so record nothing now.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // Find the replicas whose versions a blind write overwrites: the coordinator if it stores the key, or else the
-    // reachable owners.
+    // A blind write overwrites the coordinator's version if it stores the key, else the reachable owners' versions.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);
@@ -173,7 +169,6 @@ export class MissedWrites {
         this.land(now, slot, this.arriving, watched);
       }
       const changed = input.kind === 'started' || !state ? null : protocol.changed?.(state);
-      // Skip the common case of a step that changed no key.
       if (changed?.length !== 0) {
         const newborn = this.lostWrites.stepped(slot, watched, changed ?? null);
         for (let i = 0; i < newborn.length; i++) this.causes.appeared(newborn[i]!, now);
@@ -194,7 +189,7 @@ export class MissedWrites {
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
     if (kind === 'local-read' || kind === 'block-read')
       this.causes.localReads.answered(note.id as OperationId, slot, now);
-    // Handing off hints deletes them, which may remove a write's last copy, so recheck whether those writes are lost.
+    // A handoff deletes hints, which may be a write's last copy, so recheck whether those writes are lost.
     if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);
     if (kind !== 'no-hint' && kind !== 'hint-stored') return;
     const version = note.version as VersionId;
@@ -226,7 +221,7 @@ export class MissedWrites {
     this.undone = [...this.undone, ...gone];
   }
 
-  /** Called on a mode switch, which carries over, supersedes or loses each acknowledged write. */
+  /** Called on a mode switch, after which each acknowledged write is either kept, superseded or lost. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedOver = new Map([...this.switchedOver, [service, now]]);
     this.causes.switched(service);

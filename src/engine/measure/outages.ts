@@ -1,4 +1,4 @@
-/** Finds outages in the history. The longest is the recovery time (RTO) as measured; README.md has the definition. */
+/** Finds outages in the history. The longest is the measured recovery time (RTO); see README.md. */
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -9,7 +9,7 @@ export interface Outage {
   readonly unanswered: readonly OperationRecord[];
 }
 
-/** An answer ends an outage only if at least half of the requests made within this time of it are answered. */
+/** A successful request ends an outage only if at least half of the requests in this window from it succeed. */
 const RECOVERY_WINDOW: Micros = SECOND;
 
 type IsFailed = (request: OperationRecord) => boolean;
@@ -24,7 +24,7 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // `lead` is answers less failures, from the current request up to the index `ahead`.
+  // `lead` is successes minus failures among the requests from the current one up to index `ahead`.
   let [ahead, lead] = [0, 0];
   const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {
@@ -38,7 +38,7 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
   return outages;
 }
 
-/** The longest outage of the reads, or the writes, from one site to one replica. `requests` are in invocation order. */
+/** The longest outage, taking reads and writes of each site and replica separately. `requests`: in invocation order. */
 export function longestOutageOf(
   requests: readonly OperationRecord[],
   isFailed: IsFailed = (request) => !isServed(request),

@@ -10,7 +10,7 @@ import type { Micros, VersionId } from '../model.ts';
 /** `arrived`: processed at the destination. `beaten`: processed, but the replica kept another version. */
 export type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
 
-/** A message's wait at its destination, until a `hold` fault between the two hosts ends or the paused host resumes. */
+/** A message's wait at its destination, caused by a `hold` fault or a paused host. */
 export interface Wait {
   readonly why: 'held' | 'paused';
   readonly since: Micros;
@@ -27,9 +27,7 @@ export interface Carrier {
   at: Micros;
   /** Index of the link on which the message was dropped, or -1. */
   fibre: number;
-  /** The version that the receiver kept instead, if any. */
   beatenBy: VersionId | null;
-  /** Set if the message had to wait at its destination. */
   waits: Wait | null;
 }
 
@@ -45,10 +43,7 @@ interface Carried {
  * Per message: sender, receiver and flags in one integer, the arrival time, then optional fields.
  */
 type Packed = readonly number[];
-/**
- * Flag in a packed message record: its id and send time are stored. Otherwise it has the next id and the same time as
- * the previous message.
- */
+/** Flag: the packed message has its own id and send time. Otherwise it has the previous one's id + 1 and time. */
 const HAS_ID_AND_TIME = 1;
 /** Flag in a packed message record: the receiver kept another version, whose id follows as two small integers. */
 const BEATEN = 2;
@@ -66,7 +61,7 @@ function pack(carriers: readonly Carrier[]): Packed {
     const { flight, from, to, sentAt, dueAt, beatenBy } = carrier;
     const isApart = last?.flight !== flight - 1 || last.sentAt !== sentAt;
     const flags = (isApart ? HAS_ID_AND_TIME : 0) + (beatenBy === null ? 0 : BEATEN);
-    // Keep every element a small integer: in V8, a single float would double the size of the whole array.
+    // Keep every element a small integer: in V8, one float would double the array's size.
     numbers.push(unboxed((from * SLOT_LIMIT + to) * FLAGS + flags), unboxed(dueAt));
     if (isApart) numbers.push(unboxed(flight), unboxed(sentAt));
     if (beatenBy !== null) numbers.push(unboxed(clientOf(beatenBy)), unboxed(ordinalOf(beatenBy)));
@@ -99,7 +94,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** Number of messages remembered per version and destination. Beyond it, the earliest ones and the latest are kept. */
+/** Messages remembered per version and destination: the earliest ones and the latest. */
 const REPEATS = 3;
 
 export class Propagation {

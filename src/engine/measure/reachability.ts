@@ -7,11 +7,10 @@ import type { World } from './world.ts';
 export class ReplicaReachability {
   private readonly world: World;
   readonly cut: Set<number>;
-  /** The connected component of each site. */
   labels: readonly number[];
   /** Host pairs that are blocked or held, as "fault from/to". */
   private readonly parted: Set<string>;
-  /** By replica index: the replicas that it can reach, as cached by `from`. Cleared on every fault. */
+  /** Cache of the replicas that each replica can reach. Cleared on every fault. */
   private known: (readonly ReplicaView[] | undefined)[] = [];
 
   constructor(world: World, original?: ReplicaReachability) {

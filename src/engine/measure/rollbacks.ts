@@ -29,8 +29,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * The writes to `service`, invoked at `since` or later, that none of the `counted` replicas has, in memory or on disk.
- * A flow's call is not in the history, so it is reported as the client's operation for which it was made.
+ * The writes to `service` invoked from `since` on that no `counted` replica has in memory or on disk. A write made by a
+ * call between services is reported as the client operation behind it.
  */
 export function rolledBack(
   service: Service,

@@ -20,10 +20,7 @@ interface OpenSecond {
   readonly requests: (Count & { readonly period: number; readonly side: number })[];
 }
 
-/**
- * The current period, during which the same sites can reach each other. A partition side's id is its lowest site
- * index.
- */
+/** The current period of unchanged reachability between sites. A side's id is its lowest site index. */
 interface OpenPeriod {
   readonly since: Micros;
   readonly cut: readonly number[];
@@ -65,7 +62,6 @@ export class SeriesMeter {
   private period: OpenPeriod;
   private second: OpenSecond;
 
-  /** Only `clone` passes `original`. */
   constructor(world: World, original?: SeriesMeter) {
     this.world = world;
     this.periods = original?.periods.clone() ?? new ChunkedList();
@@ -136,10 +132,7 @@ export class SeriesMeter {
     return { since, cut, sideOf, sides, byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })) };
   }
 
-  /**
-   * The partition side to count an operation under: that of the replica it was sent to, or the client's own if the
-   * client's side has no replica.
-   */
+  /** The partition side to count an operation under: its replica's, or its client's if that side has no replica. */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;
     if (sides.length === 1) return sides[0]!;
@@ -158,10 +151,7 @@ export class SeriesMeter {
   }
 }
 
-/**
- * Recomputes the per-period and per-second counts for a subset of operations and violations, keeping the whole
- * run's periods.
- */
+/** Recomputes the per-period and per-second counts for a subset of the operations and violations. */
 export function subsetSeries(
   world: World,
   periods: readonly Period[],

@@ -17,10 +17,7 @@ export class SessionRounds {
   /** The operations waiting to be checked. Their events are not kept, to spare the garbage collector. */
   private readonly records: OperationRecord[] = [];
 
-  /**
-   * `stamps` gives the checker the versions' timestamps. `broken` is called for each operation that violates a
-   * guarantee.
-   */
+  /** `stamps` supplies versions' timestamps. `broken` is called for each operation that violates a guarantee. */
   constructor(
     checker: SessionChecker,
     stamps: Stamps | undefined,
@@ -29,8 +26,7 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // Check the pending operations before any version's timestamp changes, so that they are judged by the timestamps
-    // they saw.
+    // Check the pending operations before a version's timestamp changes, so that the old timestamp is used.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

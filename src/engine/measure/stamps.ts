@@ -10,7 +10,7 @@ const ERA = 2 ** 45;
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Timestamps by version. Null: none yet, but `beforeChange` must be called before one is set (see `relyOn`). */
+  /** Timestamps by version. Null means unset, and that setting it must first call `beforeChange`. */
   private stamps: ByOperation<Stamp | null>;
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
@@ -22,7 +22,6 @@ export class Stamps {
     this.eras = eras;
   }
 
-  /** Call on a protocol switch, so that later timestamps order after all earlier ones. */
   beginAnew(): void {
     this.eras++;
   }

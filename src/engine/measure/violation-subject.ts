@@ -35,8 +35,7 @@ export function readerOf(
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // The violation's `blame` is not itself stale here; report the operation that read the older version after the
-    // newer was observed.
+    // The blamed operation is not the stale one here. Report the one that read the older version too late.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
   }
   return { reader: history.operation(violation.blame), missed: second };
@@ -51,7 +50,7 @@ function subjectOfOrderConflict(
   const [a, b] = [history.operation(first!), history.operation(second!)];
   const wasOver = (one?: OperationRecord, other?: OperationRecord): boolean =>
     one !== undefined && other !== undefined && one.finishedIndex < other.invokedIndex;
-  // Use timestamps only if the two payments were concurrent.
+  // Order the two payments by real time, or by timestamp if they were concurrent.
   const isOlder = wasOver(a, b) || (!wasOver(b, a) && (orderOf(first!, second!) ?? -1) < 0);
   const shown = edges.find(({ from, why }) => from === second && why === 'reads-from');
   return isOlder || !shown

@@ -5,7 +5,6 @@ import type { CallPaths } from './call-paths.ts';
 
 /** The parts of a scenario that stay constant during a run. */
 export interface World {
-  /** Number of sites. `fibres` gives the two sites of each link. */
   readonly sites: number;
   readonly fibres: readonly { readonly a: number; readonly b: number }[];
   readonly slots: readonly {
@@ -27,10 +26,7 @@ export interface World {
   }[];
   /** By client: the run-wide index of the replica that its requests go to. */
   readonly clientSlots: readonly Slot[];
-  /**
-   * Tests whether a key is a CRDT or a ledger of changes, which the register checks skip. Null if the scenario has no
-   * such keys.
-   */
+  /** Tests whether a key is a CRDT or a ledger, which register checks skip. Null if there are no such keys. */
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;
@@ -44,11 +40,11 @@ export interface World {
 export interface LiveRunState {
   readonly replicas: readonly ReplicaView[];
   readonly history: History;
-  /** The calls that flows have made for each operation. Absent if the scenario has no flows. */
+  /** The calls between services made for each operation. Absent if the scenario has no multi-step payments. */
   readonly calls?: CallPaths | undefined;
 }
 
-/** Returns a lookup of a running replica's version of each key, valid until its next step. */
+/** Returns a lookup of a running replica's version of each key, valid until it handles its next input. */
 export function versionsOn({
   protocol,
   state,

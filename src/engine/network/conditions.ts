@@ -14,10 +14,7 @@ import type { Micros } from '../model.ts';
 export const STORM_SLOWER = 3;
 export const STORM_LOSS = 0.05;
 export const STORM_BANDWIDTH = 0.6;
-/**
- * A link in a storm is down during random windows of this length. They are counted from time 0, so that every
- * consistency mode sees the same outages.
- */
+/** Length of one outage of a flapping link. Windows are aligned to time 0, so all modes see the same outages. */
 export const FLAP_WINDOW: Micros = 200_000;
 export const FLAP_SHARE = 0.1;
 
@@ -35,7 +32,7 @@ interface Storm {
 
 export class Conditions {
   private readonly initial: readonly Setting[];
-  /** By link: the changes so far, oldest first. The inner lists are immutable, so clones share them. */
+  /** By link: its loss and delay settings over time. The inner lists are immutable, so clones share them. */
   private readonly settings: (readonly Setting[])[];
   private readonly storms: (readonly Storm[])[];
   /** By link: true if it is lossless and was never changed, which allows a fast path. */

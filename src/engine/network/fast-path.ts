@@ -23,7 +23,7 @@ export interface FastPathHop {
 const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
   setKey(from, to, classIndex, reason.cause, index);
 
-/** Samples the delay on one link for the message last passed to `drawFor`. */
+/** Samples the current message's delay on one link. Call `drawFor` first to select the message. */
 const crossing = ({ delay, remote, prefix }: FastPathHop): Micros =>
   unboxed(Math.max(1, sampleDelay(delay, keyedDraw(prefix))) + remote);
 

@@ -30,7 +30,7 @@ export interface NetworkSpec {
   readonly paths?: readonly PathSpec[];
   /** How long routing tables take to learn of a cut or heal. */
   readonly detectionDelay: Micros;
-  /** Returns a message's size. Needed only if a link has a capacity. */
+  /** A message's size. Needed only if a link has a capacity. */
   readonly bytes?: (transit: Transit) => number;
 }
 
@@ -55,7 +55,7 @@ export class FibreNetwork implements Network {
   /** By link: 1 if the routing tables consider it cut. */
   private known: Uint8Array;
   private table: RoutingTable;
-  /** Cache of paths computed from the routing table, indexed like it. Clones share both until the table changes. */
+  /** Paths computed from `table`, with the same indexing. Clones share the cache until the table changes. */
   private pathCache: (LinkPath | undefined)[];
   /** Cache of fault-free paths, cleared when a link changes. Null if a path needs full planning. */
   private fastPaths: (FastPath | null | undefined)[];
@@ -108,7 +108,6 @@ export class FibreNetwork implements Network {
     return hops.every((hop) => hop !== null) && !draws.isRecorded ? new FastPath(hops) : null;
   }
 
-  /** Call when a link or the routing table changes. */
   private clearFastPaths(): void {
     this.fastPaths = new Array<FastPath>(this.table.length);
   }
@@ -135,7 +134,7 @@ export class FibreNetwork implements Network {
     this.position[fibre] = where;
     this.changedAt[fibre] = now;
     this.clearFastPaths();
-    // Cuts are rare and few messages are in flight, so a scan is cheaper than maintaining an index.
+    // Scan all messages in flight: cuts are too rare to justify an index by link.
     for (const transit of flying) {
       if (transit?.fate !== 'flying') continue;
       const leg = transit.route.find((each) => each.fibre === fibre && now < each.exit);
@@ -184,8 +183,7 @@ export class FibreNetwork implements Network {
     let changed = false;
     this.position.forEach((where, fibre) => {
       const isCut = where === WHOLE ? 0 : 1;
-      // Routing ignores cuts and heals more recent than `detectionDelay`, so a change undone within that time is
-      // never noticed.
+      // Routing notices a cut or heal only once it has lasted for `detectionDelay`.
       if (this.known[fibre] === isCut || this.changedAt[fibre]! + this.spec.detectionDelay > now)
         return;
       this.known[fibre] = isCut;
@@ -328,10 +326,7 @@ export class FibreNetwork implements Network {
   }
 }
 
-/**
- * The random number that decides whether a message is lost on a link. It is keyed by the operation or timer that
- * caused the message.
- */
+/** The random number that decides whether a message is lost on a link. */
 function lossDraw(draws: KeyedRandom, fibre: number, transit: Transit): number {
   const { from, to, classIndex, cause, weather } = transit;
   return draws.uniform(LOSS, fibre, from, to, classIndex, cause, weather);

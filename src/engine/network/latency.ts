@@ -8,7 +8,7 @@ import type { FastPathHop } from './fast-path.ts';
 import { distances } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
-/** A message class, with separate entries for the replies of some classes. */
+/** The classes of message that can have their own link latency. Some replies are classes of their own. */
 export type LinkLatencyClass =
   | MessageClass
   | 'vote-reply'
@@ -28,7 +28,7 @@ export interface PathSpec {
 interface Path extends PathSpec {
   /** Expected latency of the shortest route over the links. */
   readonly distance: number;
-  /** Identifies the path in random draws, as a link's index does for a link. Negative, so the two cannot collide. */
+  /** The path's key for random draws. Negative, so that it cannot collide with a link's index. */
   readonly entity: number;
 }
 
@@ -81,10 +81,7 @@ export class LinkLatencies {
     return { fibre, forward, delay, remote, prefix: draws.prefix(LATENCY, fibre) };
   }
 
-  /**
-   * Samples the time to cross one link (at least 1 µs). The random draw is keyed by the operation or timer that
-   * caused the message.
-   */
+  /** Samples the time that a message takes to cross one link (at least 1 µs). */
   crossing(fibre: number, forward: boolean, transit: Transit, draws: KeyedRandom): Micros {
     const spec = this.fibres[fibre]!;
     const remote = spec.remote ?? 0;

@@ -1,7 +1,4 @@
-/**
- * Recommends another mode, consistency level or strategy, but only if re-simulating the run with it gave better
- * results.
- */
+/** Recommends another mode, consistency level or strategy if re-simulating with it gives better results. */
 import { MODES } from '../protocol/modes.ts';
 import { modePreset } from '../scenario/presets.ts';
 import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
@@ -22,10 +19,7 @@ export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
 
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
 
-/**
- * Lists the alternative configurations to simulate for `run`, given its resolved scenario. Some may be invalid, such as
- * SERIAL for a CRDT.
- */
+/** The alternative configurations to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT. */
 export function alternativesTo(run: Run, { services, strategies = {}, sites }: Scenario) {
   const { mode: _, ...rest } = run;
   const without = (isDropped: (path: string) => boolean) =>
@@ -65,10 +59,7 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites }: S
   return all;
 }
 
-/**
- * Tolerance when comparing configurations: smaller gains may be chance, and an alternative may finish this fraction
- * fewer requests.
- */
+/** Relative differences between two configurations' results below this are ignored, as they may be chance. */
 const MARGIN = 0.1;
 const PER_HARM = 2;
 

@@ -1,4 +1,4 @@
-/** Evaluates the monitoring alerts at every `TICK` of a run, using only what replicas and clients could observe then. */
+/** Evaluates the monitoring alerts at every `TICK`, using only what replicas and clients could observe. */
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { Micros } from '../model.ts';
@@ -12,10 +12,7 @@ export interface Alert {
   cleared: Micros | null;
   /** The monitored metric's highest value while the alert was firing. */
   peak: number;
-  /**
-   * False for a false alarm: no suspected replica had a fault. Alerts of other kinds measure real harm, so are always
-   * true.
-   */
+  /** False for a false alarm: a suspicion alert although no suspected replica had a fault. */
   isTrue: boolean;
 }
 

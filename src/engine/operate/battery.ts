@@ -1,7 +1,4 @@
-/**
- * Plans, for any scenario, the runs of the standard failure tests (the "battery") and the production readiness
- * checklist.
- */
+/** Plans the runs of the standard failure tests (the "battery") and of the production readiness checklist. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
@@ -40,10 +37,7 @@ function rateOf({ clients }: Scenario, at: Micros): number {
   return rates.reduce((a, b) => a + b, 0);
 }
 
-/**
- * Adds traffic if there is too little: more background clients if the scenario has them, or else a request per second
- * from some manual clients.
- */
+/** Adds traffic if the request rate is below `RATE_MIN`: more background clients, or else requests by manual ones. */
 function withTraffic(calm: Calm, start: Micros): Calm {
   const { run, scenario } = calm;
   if (rateOf(scenario, start + FROM) >= RATE_MIN) return calm;
@@ -62,10 +56,7 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   return { scenario, run: { ...run, interventions } };
 }
 
-/**
- * Multiplies the run's request rate by `times`, with more clients or else shorter gaps. Null if that exceeds the
- * simulator's limits.
- */
+/** Multiplies the request rate by `times`, with more or faster clients. Null if that exceeds the limits. */
 function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   const { crowd, clients } = scenario;
   if (crowd?.size) return resolvedWith(run, [{ path: 'crowd.size', value: times * crowd.size }]);
@@ -80,7 +71,7 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // A client has one request open at a time, so a gap must not be shorter than its deadline.
+  // A client sends one request at a time, so its interval between requests must exceed its timeout.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -106,10 +97,7 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
   };
 }
 
-/**
- * Picks data centres for the minority side of a partition: the first of `places`, plus its neighbours as long as they
- * hold at most half of the hosts in `peers`.
- */
+/** The minority side of a partition: `places[0]` and its neighbours, with at most half of the hosts in `peers`. */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
   const touches = ({ sites }: Place): boolean => {
@@ -177,10 +165,7 @@ export function planBattery(given: Run): BatteryPlan {
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
   const cases: BatteryCase[] = [];
-  /**
-   * Adds a test case. `faults` is null if it needs none; an empty list means the failure does not apply, so the case is
-   * skipped.
-   */
+  /** Adds a test case. `faults` is null for a test without faults, or empty to skip the test as inapplicable. */
   const add = (
     test: BatteryCase['test'],
     about: readonly string[],

@@ -1,4 +1,4 @@
-/** Searches random runs of one system for the fewest and shortest faults that cause a violation, a lost write or an outage. */
+/** Searches random runs for the fewest and shortest faults that cause a violation, lost write or outage. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { cutOff, placesIn } from '../scenario/failures.ts';
@@ -20,10 +20,7 @@ interface Trial {
 }
 
 const GRAIN: Micros = 100_000;
-/**
- * Fault timing. Faults start after the first election, and the run outlasts the last repair so that replicas can
- * converge.
- */
+/** Faults start after the first election, and the run outlasts the last repair so that replicas can converge. */
 const [FIRST, LAST_START, LONGEST, END] = [2 * SECOND, 3 * SECOND, 6 * SECOND, 12 * SECOND];
 const FAULTS_MAX = 4;
 const PHONES_MAX = 4;
@@ -53,10 +50,7 @@ function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario)
 const between = (dice: Dice, min: Micros, max: Micros): Micros =>
   GRAIN * dice.between(min / GRAIN, max / GRAIN);
 
-/**
- * Generates random faults. A search for an outage uses only link faults, since stopping a client's own host is a
- * trivial outage.
- */
+/** Generates random faults. For an outage, only link faults: stopping a client's own host would be trivial. */
 function drawFaults(
   dice: Dice,
   scenario: Scenario,
@@ -101,10 +95,7 @@ function drawFaults(
 /** Interval between a client's requests when searching for an outage. */
 const RETRY = 5 * GRAIN;
 
-/**
- * Generates simultaneous requests from user-driven clients: on the same key to provoke a conflict, or on any key when
- * looking for an outage.
- */
+/** Generates simultaneous client requests. Unless the goal is an outage, they share a key, to provoke a conflict. */
 function drawRequests(
   dice: Dice,
   scenario: Scenario,
@@ -161,9 +152,9 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Removes faults and requests one at a time, then shortens the faults, for as long as `reached` returns a report.
- * In an outage the cuts begin and end together, and a phone keeps all its requests or none. Otherwise a gap in which
- * nobody asked, or the failovers of two separate cuts, would count as one outage.
+ * Shrinks a counterexample: removes faults and requests, then shortens faults, while it still reaches `goal`. For an
+ * outage, all cuts share one time span and a client keeps all its requests or none, so that an idle gap or two separate
+ * failovers cannot pass for one outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -198,13 +189,13 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   }
   if (goal === 'outage') {
     shorten(() => true, ['to']);
-    // Removes the requests that were skipped, or had not finished.
+    // Remove the requests that were never sent or had not finished.
     dropRequests(reached(trial)!.requests);
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;
 }
 
-/** Searches random runs, yielding after each. Once one reaches the goal, only runs with fewer faults are generated. */
+/** Searches random runs, yielding after each. After finding a failure, it tries only runs with fewer faults. */
 export function* searchForBreak({
   run: given,
   goal,
@@ -221,7 +212,7 @@ export function* searchForBreak({
     resolvedWith(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
   const { run: base, scenario } = quiet || withTraffic;
   const start = trafficStartOf(scenario);
-  /** An outage must be complete before the repair, so that the map shows it together with its cause. */
+  /** When looking for an outage, end the run just before the first repair, so the map still shows the cause. */
   const endOf = ({ faults }: Trial): Micros =>
     Math.min(start + END, ...(goal === 'outage' ? faults.map(({ to }) => to - 1) : []));
   const runOf = ({ seed, faults, requests }: Trial): Run => ({

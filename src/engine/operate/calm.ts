@@ -1,4 +1,4 @@
-/** Prepares a run for fault injection: removes its own faults, and builds requests for clients without a workload. */
+/** Prepares a run for fault injection: removes its existing faults and builds requests for manual clients. */
 import { SECOND } from '../model.ts';
 import type { Change, Micros } from '../model.ts';
 import { keyActForms, payeesOf, refusedBy } from '../scenario/key-operations.ts';
@@ -27,10 +27,7 @@ export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
 
 const OFF_MAX = 32;
 
-/**
- * Returns a fault-free copy of the run: no interventions, and only the client requests of its timeline. Throws if the
- * run is invalid.
- */
+/** Returns the run without its interventions and scripted faults. Throws if the run is invalid. */
 export function calmOf(given: Run): Calm {
   const run = { ...given, interventions: [] };
   const written = writtenScenario(run);
@@ -39,8 +36,7 @@ export function calmOf(given: Run): Calm {
   const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
-  // Turn each fault off with a setting if the limit on settings allows. Unlike editing the scenario, that keeps the
-  // share link short.
+  // If there are few faults, disable each with a setting: editing the scenario would lengthen the share link.
   if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
@@ -51,10 +47,7 @@ export function calmOf(given: Run): Calm {
 export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>
   clients.filter(({ key, workload, follows }) => key !== undefined && !workload && !follows);
 
-/**
- * Builds a manual client's request: a read of its key or, if `isWrite`, the smallest write that its data type supports,
- * if any.
- */
+/** Builds a manual client's request: a read of its key or, if `isWrite`, a minimal write. */
 export function phoneRequestOf(
   scenario: Scenario,
   { id: client, key = '', service: name, onlyReads }: ClientSettings,
@@ -88,10 +81,7 @@ export function phoneRequestOf(
   return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }
 
-/**
- * The time from which to schedule generated faults so that they overlap traffic: a whole second, shortly before the
- * first workload starts.
- */
+/** When generated faults may start: a whole second, shortly before the first client workload begins. */
 export function trafficStartOf({ clients, duration }: Scenario): Micros {
   const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
   const first = Math.min(...starts);

@@ -15,7 +15,6 @@ export const INCIDENT_CLASSES = [
 ] as const;
 export type IncidentClass = (typeof INCIDENT_CLASSES)[number];
 
-/** Maps each reason for an unanswered request to its category in the incident report. */
 export const UNANSWERED = {
   'replica-down': 'outage',
   'replica-unreachable': 'outage',
@@ -37,10 +36,7 @@ export const UNANSWERED = {
 } as const satisfies Record<string, IncidentClass>;
 export type UnansweredReason = keyof typeof UNANSWERED;
 
-/**
- * The kind of inconsistency in a reply. It is a bug if a guarantee forbids it, and otherwise an accepted cost of
- * availability.
- */
+/** The kinds of inconsistent reply. One counts as a bug only if the run's configuration guarantees against it. */
 export type AnswerAnomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdraft' | 'money';
 
 const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];

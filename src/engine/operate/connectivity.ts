@@ -1,7 +1,4 @@
-/**
- * Records the true state of the network and replicas over time, to judge whether failure suspicions and refusals were
- * justified.
- */
+/** Records the true state of the network and replicas, to judge whether suspicions and refusals were justified. */
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { ReplicaReachability } from '../measure/reachability.ts';
@@ -21,7 +18,6 @@ export interface Epoch {
   readonly leaders: readonly Slot[];
 }
 
-/** The index of the last item at or before `time`; -1 if there is none. */
 export function lastAtOrBefore<T>(
   items: readonly T[],
   time: Micros,
@@ -66,7 +62,7 @@ export class Connectivity implements Observer {
     return this.epochs.slice(indexAt(from), indexAt(to) + 1);
   }
 
-  /** The start of the latest unbroken period in which `holds`; null if none has lasted beyond `after`. */
+  /** Start of the latest unbroken period in which the predicate `holds` was true; null if it ended by `after`. */
   lastBegan(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
     if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;

@@ -1,7 +1,4 @@
-/**
- * Finds when each fault was detected: at the first alert, or suspicion by a failure detector, that it could have
- * caused.
- */
+/** Finds when each fault was detected: the first alert or failure suspicion that it could have caused. */
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
 import { SECOND } from '../model.ts';
@@ -13,7 +10,7 @@ import { TICK } from './targets.ts';
 import { whyWithinReach } from './unanswered.ts';
 import type { Watch } from './watch.ts';
 
-/** The causes of a violation that each kind of fault can bring about. */
+/** By kind of fault: the causes of consistency violations that can be blamed on it. */
 const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>> = {
   cut: ['cut', 'lost-hint', 'rollback'],
   block: ['cut', 'lost-hint', 'rollback'],
@@ -25,7 +22,7 @@ const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>>
   skew: ['skew'],
 };
 
-/** Reasons for which requests can fail even without a fault, so they do not count as detecting one. */
+/** Failure reasons that also occur without a fault, so they are no evidence of one. */
 const WITHOUT_FAULT = new Set<UnansweredReason>(['contention', 'limit', 'mode-switch', 'unknown']);
 
 function explains(watch: Watch, measures: Measures, fault: Intervention, alert: Alert): boolean {

@@ -6,8 +6,9 @@ import { lastAtOrBefore } from './connectivity.ts';
 import type { Connectivity } from './connectivity.ts';
 
 /**
- * `lost`: dropped by a lossy link or by the user. `rerouted`: sent into a cut that routing had not yet learned to
- * avoid. `misdirected`: sent to a replica that was down or cut off. `full`: refused by a full queue. `contended`: another proposer came first.
+ * What went wrong with a message. `lost`: dropped by a lossy link or the user. `rerouted`: sent into a cut that routing
+ * had not yet noticed. `misdirected`: its receiver was down or cut off. `full`: the queue was full. `contended`:
+ * another Paxos proposer came first.
  */
 export type Mishap = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'contended';
 
@@ -22,10 +23,7 @@ export interface RequestEvidence {
 export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
-  /**
-   * Ascending times of message problems, by service and `Mishap`. Kept per service because heartbeats and batched
-   * entries belong to no single request.
-   */
+  /** Ascending times of message problems, by service and `Mishap`. Includes heartbeats, which belong to no request. */
   private readonly times = new Map<string, Micros[]>();
 
   constructor(connectivity: Connectivity) {

@@ -1,4 +1,3 @@
-/** Builds the incident report of a run up to its current simulated time, as plain data. */
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
@@ -40,10 +39,7 @@ export interface SiteImpact {
   readonly longestOutage: Micros;
 }
 
-/**
- * A period in which host `by` suspected the hosts in `of` of having failed. `of` is empty if `by` was a leader that
- * lost contact with its majority.
- */
+/** A period in which host `by` suspected the hosts `of`. `of` is empty for a leader that lost its majority. */
 export interface HostSuspicion {
   readonly by: string;
   readonly of: string[];
@@ -72,19 +68,15 @@ export interface Incident {
   /** The unanswered and inconsistent requests grouped by reason, most frequent first. */
   readonly causes: readonly Cause[];
   readonly sites: readonly SiteImpact[];
-  /** The names of the guarantees that were broken. */
   readonly broken: readonly string[];
   /** The scenario's invariants that were violated, whether or not the run's mode guarantees them. */
   readonly breached: readonly InvariantResult[];
-  /** As the measures count them, so one request may be among both, and among the lost writes. */
+  /** One request may count as a violation, a stale read and a lost write at once. */
   readonly violations: number;
   readonly staleReads: number;
   /** The first consistency violation: when it was detected, and the clients whose replies prove it. */
   readonly firstViolation: { at: Micros; isRace: boolean; clients: readonly string[] } | null;
-  /**
-   * All interventions except client requests. For a fault, `noticedAt` is the time of the first alert or suspicion that
-   * it explains.
-   */
+  /** Faults, repairs and other interventions, except requests. `noticedAt` is when a fault was first detected. */
   readonly events: readonly { readonly what: Intervention; readonly noticedAt: Micros | null }[];
   readonly suspicions: readonly HostSuspicion[];
   readonly alerts: readonly Alert[];
@@ -92,10 +84,7 @@ export interface Incident {
   /** Number of writes lost to a crash rather than to a write conflict. */
   readonly lostInCrashes: number;
   readonly longestLeaderless: Micros | null;
-  /**
-   * The longest outage that no partition or crash justified: the replica could reach everything that its requests
-   * needed.
-   */
+  /** The longest outage during which the replica could reach everything that its requests needed. */
   readonly longestAvoidableOutage: Micros;
   /** The p99 latency of successful requests. */
   readonly p99: Micros | null;

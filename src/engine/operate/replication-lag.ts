@@ -1,7 +1,4 @@
-/**
- * Measures replication lag as a time. Each sample records the data that each replica lacks, and is kept until the
- * replica has it.
- */
+/** Measures replication lag: how long a replica has lacked data that another replica has. */
 import { NO_HISTORY, dominates } from '../causality/version-vector.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf, onSurvivingBranch } from '../measure/branches.ts';
@@ -44,7 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** By service and replica: what it lacks, oldest first. */
+  /** By service and replica: the data that the replica has yet to catch up with, oldest first. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 
@@ -52,7 +49,7 @@ export class LagSampler implements Observer {
     throw new Error('lag is sampled for one run, and for no branch of it');
   }
 
-  /** Log positions and stamps from before a change of protocol cannot be compared with those after it. */
+  /** Resets lag tracking when a service switches protocol: old and new versions are not comparable. */
   switched(_now: Micros, service: number, protocol: object | null): void {
     if (protocol) this.targets[service]?.clear();
   }
@@ -65,8 +62,7 @@ export class LagSampler implements Observer {
       const running = replicas.filter(({ state, outdated }) => state && !outdated);
       if (running.length < 2) continue;
       const isReached = targetOf(running);
-      // Count a replica as lagging while others hold hints for it: its own newer timestamps would hide the writes that
-      // it missed.
+      // A replica lags as long as others hold hints for it, even if its own timestamps are newer.
       const hinted = new Set(
         running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
       );

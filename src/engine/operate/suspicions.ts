@@ -1,4 +1,4 @@
-/** Tracks which replicas suspect which others of having failed, from their own reports, and whether they were right. */
+/** Tracks which replicas suspect which others of having failed, and whether they are right. */
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
 import type { Input, Micros, ProtocolTypes } from '../model.ts';
@@ -34,9 +34,9 @@ export class Suspicions implements Observer {
   private readonly open: Suspicion[][];
   private readonly connectivity: Connectivity;
   private readonly replicas: () => readonly ReplicaView[];
-  /** By replica: the leader that it last followed, until it suspects that one. */
+  /** By replica: the leader that it last followed. Removed once it suspects that leader. */
   private readonly followed = new Map<Slot, Slot>();
-  /** By receiver and sender: when the newest sign of life was sent. */
+  /** By receiver and sender: the send time of the latest message that showed the sender to be alive. */
   private readonly heard: Micros[][];
 
   constructor(connectivity: Connectivity, replicas: () => readonly ReplicaView[]) {
@@ -73,7 +73,7 @@ export class Suspicions implements Observer {
 
   delivered({ from, to, kind, sentAt }: Flight): void {
     if (to < 0 || from < 0) return;
-    // Under Raft, a vote is no sign that a leadership is alive.
+    // Under Raft, only replication messages count: a vote does not show that a leader is still active.
     const isSign =
       FROM_LEADER.has(kind) ||
       kind === 'append-entries-reply' ||
@@ -95,7 +95,7 @@ export class Suspicions implements Observer {
     return services[slots[slot]!.service]!.slots[replica]!;
   }
 
-  /** The fault may be over by now: a leader that restarts at once is still rightly given up. */
+  /** Start of the fault that justifies `by` suspecting `of`, even if it is over by now; null if there is none. */
   private faultOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
     const silentSince = this.heard[by]![of] ?? 0;
@@ -104,14 +104,14 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // So is a leader that has lost its majority, even by those who can reach it.
+    // Suspecting a reachable leader is also justified if it stepped down after losing its majority.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }
 
-  /** When faults left this leader without a majority; null if they did not. */
+  /** When a fault cut the leader `by` off from its majority; null if none did. */
   private majorityLostAt(by: Slot): Micros | null {
     const { protocol, state, id: self } = this.replicas()[by]!;
     const times = protocol.deciders(state!, '').groups.flatMap((voters) => {

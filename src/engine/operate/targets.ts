@@ -1,4 +1,4 @@
-/** The thresholds of alerts and the targets of KPIs. All are assumptions, and the page lets the user edit them. */
+/** Default alert thresholds and KPI targets. All are assumptions, which the user can edit. */
 import type { Micros } from '../model.ts';
 
 /** Alerts are evaluated at whole multiples of this time. */
@@ -7,10 +7,7 @@ export const TICK: Micros = 100_000;
 export const ALERTS = ['suspicion', 'lag', 'violation', 'refusedWrites', 'errors'] as const;
 export type AlertName = (typeof ALERTS)[number];
 
-/**
- * An alert fires while its metric is at or above its threshold. The metrics cover requests that ended within the last
- * `window`.
- */
+/** An alert fires while its metric, measured over the last `window`, is at or above its threshold. */
 export type Thresholds = Readonly<Record<AlertName | 'window', number>>;
 
 export const THRESHOLDS: Thresholds = {

@@ -1,7 +1,4 @@
-/**
- * Finds why a request went unanswered, from what happened to its messages and which replicas its protocol needs to
- * reach.
- */
+/** Finds why a request went unanswered, from network reachability and the fate of its messages. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Key } from '../model.ts';
@@ -20,7 +17,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Failure reasons that mean a timeout or a failure to agree. Any other reason means that a limit refused the request. */
+/** Failure reasons that are not a business limit refusing the request. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -53,7 +50,7 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** Explains an unanswered request by connectivity while its client waited. Null if everything it needed was reachable. */
+/** Why an unanswered request failed, if its replica could not reach something it needed; otherwise null. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -88,10 +85,7 @@ const QUEUE_SHARE = 0.1;
 /** For about this long, a lost message can stall its connection or cause a failure suspicion or an election. */
 const AFTER_LOSS = 2_000_000;
 
-/**
- * Explains an unanswered request whose replica could reach everything it needed. May use events from after the request
- * ended.
- */
+/** Why a request went unanswered although everything that it needed was reachable. */
 export function whyWithinReach(watched: Watched, record: OperationRecord): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
@@ -117,8 +111,7 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if messages were recently dropped in this way. Ignored during an election that a crash or partition already
-  // explains.
+  // True if messages were recently dropped by `mishap`, unless an election after a fault explains the failure.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

@@ -1,7 +1,4 @@
-/**
- * Derives the failure tests' verdicts and the production readiness checklist from the incident reports of the test
- * runs.
- */
+/** Derives the results of the failure tests and the readiness checklist from the runs' incident reports. */
 import type { Micros } from '../model.ts';
 import type { Incident, TimedRun } from './incident.ts';
 import type { Targets } from './targets.ts';
@@ -86,16 +83,16 @@ export interface ChecklistAnswer {
   readonly answer: 'yes' | 'no' | 'unknown';
   /** The run that decides this checklist item: the worst of its test runs. */
   readonly run: BatteryRun | null;
-  /** The value measured in the deciding run. `limit` is the target that it is compared with. */
+  /** The value measured for this checklist item. `limit` is its target. */
   readonly value: number | null;
   readonly limit: number;
 }
 
-/** Requests that the waiting room still holds when a run is over were not answered either. */
+/** The fraction of requests answered. Those still in the admission queue at the end count as unanswered. */
 export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
   (requests - unanswered) / (requests + waiting || 1);
 
-/** The site that fared worst. Null stands for all sites, if the waiting room makes their total worse still. */
+/** The site with the lowest fraction of requests answered. `site` is null if the overall fraction is lower still. */
 export const worstSiteOf = (incident: Incident) =>
   [
     ...incident.sites.map(({ site, requests, unanswered }) => ({

@@ -22,7 +22,6 @@ export interface TickSample {
   readonly lag: Micros;
   /** By service: the longest wait that a new message would have in any of its hosts' queues. */
   readonly backlog: readonly Micros[];
-  /** True if a link or a disk has been slowed down. */
   readonly isSlowed: boolean;
 }
 
@@ -68,9 +67,7 @@ export class Watch {
     return this;
   }
 
-  /**
-   * Works out why each unanswered request failed as soon as it ends, since the quorum that it needed may change later.
-   */
+  /** Records why each unanswered request failed as soon as it ends, since quorum sizes may change later. */
   private judgeFinished(): void {
     const { simulation } = this;
     const { operations } = simulation;

@@ -1,4 +1,4 @@
-/** Returns an `Out` that delegates every effect to `out`, for callers that override some of them. */
+/** Returns an `Out` (effect sink) that forwards every call to `out`, so that callers can override a few. */
 import type { Out, ProtocolTypes } from '../model.ts';
 
 export const delegateOut = <T extends ProtocolTypes>(out: Out<T>): Out<T> => ({

@@ -1,4 +1,4 @@
-/** The registry of all protocols. A Raft-only page does not load this module. */
+/** The registry of all protocols. The app does not load it while only Raft is needed. */
 import type * as v from 'valibot';
 import { dynamo } from './dynamo/record.ts';
 import { nakamoto } from './nakamoto/record.ts';

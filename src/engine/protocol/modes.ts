@@ -1,7 +1,4 @@
-/**
- * The protocol and consistency levels of each mode. Separate from the protocol code, so that the page can load it
- * early.
- */
+/** Each mode's protocol and consistency levels. Separate from the protocol code, so that it can load first. */
 import { DYNAMO_MODES } from './dynamo/modes.ts';
 import { NAKAMOTO_MODES } from './nakamoto/modes.ts';
 import { RAFT_MODES } from './raft/modes.ts';
@@ -18,5 +15,5 @@ export const MODE_PRESETS = {
 export type Mode = keyof typeof MODE_PRESETS;
 /** The modes that a run can choose or switch to, in display order. Append only: share links refer to them by position. */
 export const MODES = Object.keys(SWITCHABLE) as readonly Mode[];
-/** The modes that a service can start in. */
+/** All modes, including those that a service can start in but not switch to. */
 export const SERVICE_MODES = Object.keys(MODE_PRESETS) as readonly Mode[];

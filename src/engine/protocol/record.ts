@@ -1,7 +1,6 @@
 /**
- * `ProtocolRecord`, the interface between a protocol and the rest of the engine. Code outside a protocol's folder
- * never checks the protocol's name or mode. A protocol is given one service's resolved settings, never a whole
- * scenario.
+ * `ProtocolRecord`, the interface between a protocol and the engine. Outside code never checks a protocol's name, and a
+ * protocol sees only its own service's settings.
  */
 import type * as v from 'valibot';
 import type { KindOf } from '../datatypes/record.ts';
@@ -32,10 +31,7 @@ export interface Levels {
 /** The protocol and levels that a mode selects. Modes are listed in modes.ts. */
 export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
-  /**
-   * Whether the mode has quorum sizes: `none`, `fixed` by the mode, or `chosen` by the user. Sizes that the user
-   * chose do not carry over to other modes.
-   */
+  /** Whether the mode has no quorum sizes, fixed ones, or user-chosen ones (which other modes do not inherit). */
   readonly numbers: 'none' | 'fixed' | 'chosen';
 }
 
@@ -43,7 +39,6 @@ export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
 export interface ProtocolSetup<Settings extends object = object> extends Levels {
   /** Host ids by replica, so that settings can refer to hosts. */
   readonly hosts: readonly string[];
-  /** The service's keys and their initial values. */
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
   readonly settings: Settings;
@@ -69,7 +64,7 @@ export interface ReadWriteAbility {
   readonly write: boolean;
 }
 
-/** The inspector's view of a replica, as plain data of bounded size. */
+/** A replica's state for display in the UI, as plain data of bounded size. */
 export interface ReplicaInspection {
   readonly protocol: string;
   /** Ids of the operations that this view mentions. */
@@ -82,10 +77,7 @@ export interface UpstreamDefault {
   readonly modes: readonly string[];
   /** The real system, such as etcd or Cassandra. */
   readonly whose: string;
-  /**
-   * Which consistency modes benefit from the simulator's default differing from the real system's: the ones it applies
-   * to, the others, or none.
-   */
+  /** Which modes look better because of this difference: `this` (those in `modes`), `others` or `nobody`. */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real default. Null if no setting can, so it is only documented. */
   readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
@@ -108,32 +100,22 @@ export interface RunningRecord {
   readonly name: string;
   readonly build: (setup: ProtocolSetup) => BuiltProtocol;
   readonly inside: (state: object) => ReplicaInspection;
-  /** For protocols that agree on blocks: the replica's chain. */
   readonly blocks?: (state: object) => ReplicaBlocks;
   /** The replicas that store this key. */
   readonly keepers: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /**
-   * The replicas that count towards a majority for this key, as configured. Used when no replica is up to report
-   * the current set.
-   */
+  /** The replicas configured to vote on this key. Used when no replica is up to report the current set. */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /**
-   * Whether each replica in `joined` could serve reads and writes if it could reach only that group. If absent,
-   * only a majority can serve.
-   */
+  /** Whether each replica could read and write if it reached only `joined`. If absent, a majority is required. */
   readonly powers?: (
     setup: ProtocolSetup,
     key: Key,
     joined: readonly ReplicaId[],
   ) => readonly ReadWriteAbility[];
-  /**
-   * The staleness bound that this replica would state at monotonic time `steady`. Null if it would refuse as too
-   * stale; undefined if replies state no bound.
-   */
+  /** The staleness bound that this replica would report now. Null if too stale to serve; undefined if bounds are off. */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
   /** For log-based protocols: true if replicas serve reads locally, so they may be stale. */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
-  /** This replica's pending calls to `service` at monotonic time `steady`; null if it is not the caller. */
+  /** This replica's pending calls to `service`; null unless it is the leader that makes the calls. */
   readonly awaited?: (state: object, service: string, steady: Micros) => AwaitedCalls | null;
   /** The clock drift, in µs per second, up to which guarantees hold. Absent if none depends on clocks. */
   readonly driftBound?: (setup: ProtocolSetup) => number;
@@ -143,7 +125,7 @@ export interface RunningRecord {
 export interface Entering {
   /** The new configuration for a replica that already runs this protocol and keeps its state; null for no change. */
   readonly again: Successor | null;
-  /** Builds the new setup of a replica that switches from another protocol, holding `versions`. */
+  /** Builds the successor of a replica that ran another protocol, from the `versions` that it held. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
@@ -166,22 +148,19 @@ export interface ProtocolRecord<Settings extends object = object>
   >;
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
-   * For the limit on traffic: the most messages that one heartbeat and one request cause among all replicas. Absent if
-   * a heartbeat is one message to each peer, and a request one round trip to each replica.
+   * The most messages that one heartbeat and one request cause, for validating the traffic limit. Default: one message
+   * per peer, and one round trip per replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
-  /**
-   * The longest fault-free time that replicas need to converge, by their own clocks. If they still differ after it,
-   * they always will.
-   */
+  /** Upper bound on the time that replicas need to converge without faults, by their own clocks. */
   readonly settles: (setup: ProtocolSetup) => Micros;
-  /** A replica's configuration with other consistency levels. Absent if the protocol has no levels. */
+  /** Returns `config` with new read and write consistency levels. Absent if the protocol has none. */
   readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;
   /** True if the protocol has a set of voters that can change during a run. */
   readonly hasVoters?: true;
   /** The versions that a replica hands to the next protocol at a mode switch. */
   readonly leave: (was: ReplicaView, setup: ProtocolSetup) => readonly HeldVersion[];
-  /** Builds the replicas at a switch to this protocol. If absent, its modes are left out of `MODES`. */
+  /** Builds the replicas at a mid-run switch to this protocol. If absent, a run cannot switch to it. */
   readonly enter?: (setup: ProtocolSetup, at: Micros) => Entering;
 }
 

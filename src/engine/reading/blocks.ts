@@ -1,6 +1,6 @@
 import type { Simulation } from '../scenario/simulation.ts';
 
-/** Counts the blocks that a service's running replicas know, without the genesis block. */
+/** Counts the blocks known to a service's running replicas, excluding the genesis block. */
 export function countBlocks(run: Simulation, service: string, forked?: boolean): number | null {
   const replicas = [...run.blocks(service).values()];
   if (replicas.length === 0) return null;

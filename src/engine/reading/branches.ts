@@ -3,8 +3,8 @@ import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**
- * Yields one simulation per list of interventions, run up to `until`. Their shared prefix is simulated once, in
- * `start`, which must be at time 0. Each result equals that of a separate run.
+ * Yields one simulation per list of interventions, run up to `until`. Their shared prefix is simulated only once, in
+ * `start`, which must be at time 0.
  */
 export function* branchesOf(
   start: Simulation,

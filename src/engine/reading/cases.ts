@@ -1,7 +1,4 @@
-/**
- * The breakdown of a metric (`Reading`) into cases: the operations or accounts behind it, each with an amount. Plain
- * data of bounded size.
- */
+/** Breaks a metric down into "cases": the operations or accounts behind it, each with an amount. */
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
@@ -31,7 +28,7 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** Empty if the case is an account's balance. */
+  /** The operations behind this case; empty if it concerns an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** For an overdraft: the balance before its payments. */
@@ -90,7 +87,7 @@ const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // If the metric is measured in a different run, its operations are not in this history, so there are none to list.
+  // A metric measured in a different run has no operations in this run's history.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations

@@ -1,12 +1,9 @@
-/** The value of a named metric (`Reading`). Null means that there is no value yet, or the request got no reply. */
+/** A metric's value. Null if there is none yet, or the measured request got no reply. */
 export type ReadingValue = number | string | boolean | null;
 
 export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
-/**
- * A test on a named metric. A string on the right-hand side is the name of another metric, unless it is an
- * operation outcome such as `ok`.
- */
+/** Compares a named metric with a literal or another metric. A string names a metric unless it is in `OUTCOMES`. */
 export type Condition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];

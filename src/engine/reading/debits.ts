@@ -7,7 +7,7 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/** Step limit of the search, which branches at each payment with an unknown outcome. */
+/** Caps the search for applied payments, which branches at each payment with an unknown outcome. */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>
@@ -16,10 +16,7 @@ export const paidBy = ({ op }: OperationRecord): number =>
 const changeBy = (one: OperationRecord): number =>
   one.op.f === 'update' && one.op.change.kind === 'add' ? amountOf(one.op.change) : -paidBy(one);
 
-/**
- * Returns the rupees debited for `client` between the balances `first` and `newest`, or null if ambiguous. Whether an
- * unacknowledged payment took effect is inferred from the amounts.
- */
+/** Rupees debited for `client` while the balance went from `first` to `newest`; null if that is ambiguous. */
 function takenFrom(
   client: number,
   updates: readonly OperationRecord[],

@@ -28,16 +28,13 @@ export const isObserved = (readings: readonly Reading[]): boolean =>
     .flatMap(measurementsIn)
     .some((one) => !isOfOtherRun(one) && OBSERVED.includes(one.measure));
 
-/** A simulation at time 0 with only the observers that these metrics need. For `end`, see `SimulationOptions`. */
+/** Creates a simulation with only the observers that these metrics need. `end` overrides its duration. */
 export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
   const measured = isObserved(readings);
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/**
- * Returns the same run under another consistency mode or strategy (a named alternative configuration). A strategy
- * overrides the run's mode and any settings that conflict with it.
- */
+/** Returns the same run under another mode or strategy (a named set of settings, which takes precedence). */
 export function otherRun(
   { strategy, mode }: OtherRun,
   { run, scenario }: Pick<Simulation, 'run' | 'scenario'>,
@@ -55,7 +52,7 @@ export function otherRun(
   };
 }
 
-/** Returns the other run that a measurement refers to, simulated up to the current time of `simulation`. */
+/** Supplies the run that a measurement with its own `mode` or `strategy` needs, simulated to the current time. */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -99,7 +96,7 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
   }
 }
 
-/** Simulates each other run once, with the observers that any of its measurements needs. */
+/** Caches the comparison runs that these metrics need, so that each mode or strategy is simulated once. */
 function sharedRuns(readings: readonly Reading[]): OtherRuns {
   const runs = new Map<string, Simulation>();
   const keyOf = ({ strategy, mode }: OtherRun): string => JSON.stringify([strategy, mode]);

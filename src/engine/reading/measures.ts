@@ -37,7 +37,6 @@ const result = (value: number | null, operations: Operations = []): Result => ({
 });
 const counted = (operations: Operations): Result => result(operations.length, operations);
 
-/** The largest `timeOfOne` among the operations, in ms. */
 function longest(all: Operations, timeOfOne: (one: OperationRecord) => Micros): Result {
   if (all.length === 0) return result(null);
   const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
@@ -69,7 +68,6 @@ const among = (run: Simulation, filter: Filter, ids: readonly number[]): Operati
   return selectOperations(run, filter).filter(({ id }) => wanted.has(id));
 };
 
-/** Each selected replica's content for each selected key. */
 const contents = (run: Simulation, filter: ReplicaFilter) =>
   keysOf(run, filter).flatMap(({ service, key, replicas }) =>
     replicas.map(({ slot }) => {
@@ -139,10 +137,7 @@ export const OBSERVED: readonly Measure[] = [
   'convergenceTime',
 ];
 
-/**
- * The function that computes each measure. `run` is the run to measure, which is not the caller's (`own`) if `given`
- * asks for another configuration.
- */
+/** The function that computes each measure on `run`. `own` is the caller's run, which may be a different one. */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;
 } = {

@@ -1,4 +1,4 @@
-/** From time `from` on, these hosts are on a partition side without a majority of all hosts. */
+/** Finds when hosts were on a minority side of a partition. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { sidesOf } from '../scenario/sides.ts';

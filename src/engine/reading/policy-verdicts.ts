@@ -1,7 +1,4 @@
-/**
- * Evaluates an adaptive policy's decisions against a baseline run with the same seed and faults but no policy. The
- * README defines the verdicts.
- */
+/** Judges an adaptive policy's decisions against the same run without the policy. See README.md. */
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -10,10 +7,7 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/**
- * A replica's switch to a policy rule counts as needless if, without the policy, every request would have been served
- * for this long afterwards.
- */
+/** Activating a policy rule was needless if, without the policy, no request would have failed within this time. */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;
@@ -41,7 +35,7 @@ export const countOscillations = (changes: readonly PolicyChange[]): number =>
     ({ time }, index, all) => time - (all[index - 2]?.time ?? -Infinity) < OSCILLATING_WITHIN,
   ).length;
 
-/** Sorted invocation times of the replica's unserved requests, except while it was down (no policy can help then). */
+/** The sorted start times of a replica's failed requests, except those made while it was down. */
 const failuresAt = (run: Simulation, service: string, replica: number): Micros[] =>
   run.history
     .filter((one) => one.replica === replica && one.service === service)
@@ -68,8 +62,7 @@ export function countVerdicts(
   for (const { service, replica, changes } of changesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);
     const own = outagesOf(failuresAt(run, service, replica));
-    // Keep the failures that occur both with and without the policy. The others were prevented, so this replica had no
-    // need to react to them.
+    // Keep only the failures that also occur with the policy; it prevented the others.
     const inBoth = without.filter((at) =>
       own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
     );

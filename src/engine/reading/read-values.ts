@@ -13,10 +13,7 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
       op.f === 'read' && outcome === 'ok' && typeof seen?.data === 'number',
   );
 
-/**
- * Builds a metric that compares each read with the same client's first read of the previous value (`since`), and
- * reports the largest `size`.
- */
+/** Builds a metric: the largest `size` between a read and the same client's first read of the value it last saw. */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>
   (run: Simulation, filter: Filter): Result => {
@@ -33,7 +30,7 @@ const largest =
   };
 
 export const READ_VALUE_MEASURES = {
-  /** A percentile of the age of the values read, in ms. Each value must be the time of its write. */
+  /** A percentile of the age of the values read, in ms. Assumes that each write stores its own time as the value. */
   valueAge(run: Simulation, filter: Parameters['valueAge']): Result {
     const reads = readsOf(run, filter);
     const ages = reads.map((read) => read.finishedAt / 1000 - valueOf(read));

@@ -189,10 +189,7 @@ export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, reado
   );
 }
 
-/**
- * Reports a name in a metric's filters that matches nothing in the scenario. Otherwise a typo would silently make the
- * metric 0.
- */
+/** Rejects a metric that filters on an unknown name, since a typo would otherwise silently give 0. */
 export function checkNames(
   fields: Reading | object,
   ids: ReturnType<typeof idsIn>,

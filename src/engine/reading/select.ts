@@ -17,7 +17,6 @@ export const matches = (names: Names | undefined, id: string | undefined): boole
 
 const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], crash: ['crash'] };
 
-/** The time of a `Moment` such as `partition` or `heal`. Infinity if the run has no such intervention. */
 export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
   if (typeof moment === 'number') return moment;
   const times = [...scenario.timeline, ...run.interventions]

@@ -1,7 +1,4 @@
-/**
- * A `Reading` is the definition, as plain JSON, of a metric measured from a run. README.md defines each measure
- * and filter.
- */
+/** A `Reading` defines a metric of a run, as plain JSON. README.md describes each measure and filter. */
 import type { LostWrite } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
 import type { ScenarioFocus, Mode } from '../scenario/types.ts';
@@ -9,7 +6,7 @@ import type { ScenarioFocus, Mode } from '../scenario/types.ts';
 /** One id, or a list of alternatives. A trailing `*` matches all ids with that prefix. */
 export type Names = string | readonly string[];
 
-/** A time, or the time of the run's first cut, last heal or first crash. */
+/** A time in µs, or the time of the run's first cut (`partition`), last heal or first crash. */
 export type Moment = Micros | 'partition' | 'heal' | 'crash';
 
 export interface KeyFilter {
@@ -27,7 +24,6 @@ export interface Filter extends ReplicaFilter {
   readonly client?: Names;
   readonly payee?: Names;
   readonly operation?: 'read' | 'write';
-  /** Matches only updates whose change is of this kind. */
   readonly change?: 'pay' | 'add' | 'act';
   /** Matches operations invoked by the user or a script, rather than by a generated workload. */
   readonly manual?: boolean;
@@ -42,9 +38,9 @@ export interface Filter extends ReplicaFilter {
   readonly within?: Micros;
   /** Matches payments of more than this amount. */
   readonly above?: number;
-  /** The stage that the operation's multi-step payment is currently in. */
+  /** Matches multi-step payments that are currently in one of these stages. */
   readonly stage?: Names;
-  /** Calls of the operation's multi-step payment that must all have succeeded. */
+  /** Matches multi-step payments in which all these named calls succeeded. */
   readonly calls?: readonly string[];
   /** Matches multi-step payments in which all these named calls took effect and were not undone. */
   readonly applied?: readonly string[];
@@ -129,10 +125,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   postingDelay: KeyFilter;
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
-  /**
-   * Counts the adaptive policy's decisions that get this `verdict` when compared with a baseline run configured by
-   * `strategy`.
-   */
+  /** Counts the policy decisions judged as `verdict`, by comparison with the same run under `strategy`. */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
     readonly strategy: string;
@@ -164,7 +157,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** For `times`: the metric whose user-editable `price` is the last factor. */
+      /** For `times`: also multiply by the user-editable `price` of the metric with this name. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

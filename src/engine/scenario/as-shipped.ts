@@ -1,7 +1,6 @@
 /**
- * Applies the real systems' defaults, for `--as-shipped` and for the page's description of the model. Each
- * protocol lists its differences in upstream-defaults.ts. Changing an entry changes those runs' results, so it
- * needs a new engine revision.
+ * Applies the real systems' defaults (`--as-shipped`), which each protocol lists in upstream-defaults.ts. Changing an
+ * entry changes run results, so it needs a new engine revision.
  */
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { UpstreamDefault, UpstreamFields, ProtocolRecord } from '../protocol/record.ts';
@@ -39,10 +38,7 @@ const explicitPaths = (settings: ServiceSettings): readonly string[] =>
     pathsOf(name, { ...settings, own: protocolSettingsOf(settings, name) }),
   );
 
-/**
- * The consistency modes whose defaults a run may need: `mode`, plus the first mode of each other protocol, in case of a
- * mid-run switch. Simplification: a switch within one protocol keeps the defaults.
- */
+/** The modes whose defaults a run needs: `mode`, and one mode of each other protocol that it could switch to. */
 function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>
     mode in modes ? [] : Object.keys(modes).slice(0, 1),
@@ -70,10 +66,7 @@ function upstreamDefaultsFor(modes: readonly string[], scenario: Scenario, id: s
   });
 }
 
-/**
- * Applies the real systems' defaults where the scenario sets nothing. If it sets any field of a related group,
- * such as the timeouts, the whole group is left alone.
- */
+/** Applies the real systems' defaults, except to groups of related settings of which the scenario sets any. */
 export function withUpstreamDefaults(scenario: Scenario): Scenario {
   const services = Object.entries(scenario.services).map(([id, service]) => {
     const explicit = explicitPaths(service);

@@ -12,9 +12,8 @@ const THINGS: Partial<Record<string, string>> = {
 };
 
 /**
- * Sets one field. A path segment is a field name, a list index or an item's `id` (`fibres.harbour.loss`). An id
- * that ends in `*` stands for all that begin so. Creates missing objects on the way; the schema validates the result
- * later.
+ * Sets the field at `path`, creating missing objects. A segment is a field name, a list index, an item's `id`
+ * (`fibres.harbour.loss`) or an id prefix ending in `*`. Does not validate.
  */
 export function assign(
   root: object,

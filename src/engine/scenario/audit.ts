@@ -1,7 +1,4 @@
-/**
- * Tracks bank balances for reports, from the most advanced state that any replica has applied. That state is committed,
- * and is available even when a bank has no leader.
- */
+/** Tracks bank balances from the latest state that any replica has applied, so it works even without a leader. */
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
 import type { Key, Micros } from '../model.ts';

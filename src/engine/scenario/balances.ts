@@ -53,10 +53,7 @@ function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['rep
   return replicas.filter((one) => (one.state ? running : surviving).includes(one));
 }
 
-/**
- * By service: each replica with its versions by key (empty while it is down). Leaves out replicas whose
- * branch of the log will be rolled back.
- */
+/** By service: each replica's versions by key. Omits replicas whose log will be rolled back after a takeover. */
 function replicasByService({ scenario, replicas }: LedgerSource) {
   return new Map(
     Object.keys(scenario.services).map((id, index) => [
@@ -123,8 +120,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // Whether a payment may still be posted. Card and bank transfers are retried until answered, so always; a wallet
-      // payment only if some replica has it.
+      // Card payments and bank transfers are retried, so may always be posted later; a wallet payment only if a replica
+      // has it.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

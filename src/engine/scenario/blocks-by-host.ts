@@ -2,7 +2,6 @@ import { protocolNamed } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import type { Simulation } from './simulation.ts';
 
-/** Returns the blocks of a service's running replicas, by host (`Simulation.blocks`). */
 export function blocksByHost(
   { scenario: { services, hosts }, replicas }: Pick<Simulation, 'scenario' | 'replicas'>,
   parts: EngineParts,

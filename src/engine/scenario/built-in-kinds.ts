@@ -1,5 +1,5 @@
 import { KINDS } from '../datatypes/index.ts';
 import { kindsAmong } from './kinds.ts';
 
-/** A service's data type lookup. Separate from kinds.ts, which the page loads without the data types. */
+/** Looks up the data types of a service's keys. Separate from kinds.ts, so that data types can be lazy-loaded. */
 export const kindsOf = kindsAmong(KINDS);

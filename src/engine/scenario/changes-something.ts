@@ -1,4 +1,4 @@
-/** Tests whether an intervention would change the current state. One that would not is refused, not recorded. */
+/** Tests whether an intervention would have any effect, so that no-ops can be refused. */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { PairFault } from '../kernel/pairs.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
@@ -60,7 +60,7 @@ export function changesSomething(
   }
 }
 
-/** True if the leader change can happen: a takeover needs its target up, a transfer another replica leading. */
+/** True if the leader change is possible: a takeover needs its target up; a transfer needs a different leader. */
 function changesLeader(
   { kind, service, to }: Of<'takeover' | 'transfer'>,
   kernel: Kernel,

@@ -100,8 +100,7 @@ function arrivals(
   schedule: Pick<Workload, 'start' | 'end' | 'gapMin' | 'rush'>,
 ): number {
   const { start: from, end: to, times } = schedule.rush ?? { start: 0, end: 0, times: 1 };
-  // Count requests up to the longest playable time: a user may play past the scenario's duration, and workloads keep
-  // running.
+  // Count requests up to the longest playable time, since a user may play past the scenario's duration.
   const end = Math.min(schedule.end ?? Infinity, Math.max(duration, LIMITS.played));
   const more = Math.max(0, to - from) * (times - 1);
   return (Math.max(0, end - schedule.start) + more) / schedule.gapMin;
@@ -125,10 +124,7 @@ export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFa
   );
 }
 
-/**
- * Checks that the background clients (`crowd`), once generated, stay within the scenario limits. An error reports
- * how many would fit.
- */
+/** Checks that the background clients fit within the scenario limits. The error says how many would. */
 function checkCrowdSize(
   scenario: Scenario,
   crowd: Crowd,

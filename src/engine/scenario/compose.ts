@@ -1,7 +1,4 @@
-/**
- * The composition root, which turns a Run into a simulation. The only module that knows all of the kernel,
- * network, protocols, clients and measures.
- */
+/** The composition root: builds a simulation from the kernel, network, protocols, clients and metrics. */
 import type { Kind, DisplayValue } from '../datatypes/record.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { EventLog } from '../event-log/event-log.ts';
@@ -54,7 +51,7 @@ import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simu
 import { drawsOf, buildTopology } from './topology.ts';
 import type { Intervention, Mode, Run, Scenario } from './types.ts';
 
-/** Instrumentation for reports, benchmarks and tests. The page uses none of it. */
+/** Instrumentation for reports, benchmarks and tests. The web app uses none of it. */
 export interface SimulationOptions {
   /** Receives every random draw, to test that modes share delays and losses. Not cloned. */
   readonly recorder?: (drawn: RecordedDraw) => void;
@@ -160,7 +157,7 @@ class Composed implements Simulation {
     kernel.runUntil(t);
   }
 
-  /** Runs to each sample time up to `t` and takes a sample. Stopping does not affect the run. */
+  /** Advances to `t`, pausing at each sample time to take measurements. Pausing does not affect the run. */
   private sampleUntil(t: Micros, measurer: Measurer): void {
     const { kernel } = this;
     while (measurer.sampleAt <= t && kernel.nextAt() < Infinity) {

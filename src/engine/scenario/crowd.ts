@@ -1,7 +1,6 @@
 /**
- * Expands a scenario's `crowd` setting into open-loop background clients and shared wallets. They are appended, so
- * existing clients keep their indices and random draws. Any client may use any wallet, with integer Zipf weights
- * that are exact in every JavaScript engine.
+ * Expands a scenario's `crowd` setting into open-loop background clients and shared wallets. Wallets are picked by
+ * integer Zipf weights, so that every JavaScript engine gives the same run.
  */
 import { power } from '../kernel/exact-math.ts';
 import type { Key } from '../model.ts';
@@ -26,7 +25,6 @@ export function zipfWeights(count: number, skew: number): number[] {
   );
 }
 
-/** The service that the background clients use. Defaults to the scenario's first. */
 export const crowdService = ({ services }: Pick<Scenario, 'services'>, crowd: Crowd): string =>
   crowd.service ?? Object.keys(services)[0]!;
 
@@ -38,10 +36,7 @@ export function crowdPlaces(scenario: Scenario, crowd: Crowd): { site: string; h
   return hosts.map((host) => ({ site: siteOf.get(host) ?? host, host }));
 }
 
-/**
- * Returns the scenario with its `crowd` setting expanded into background clients and their wallets. Idempotent;
- * assumes validated references.
- */
+/** Returns the scenario with its `crowd` setting expanded into clients and wallets. Idempotent. */
 export function expandCrowd(scenario: Scenario): Scenario {
   const { crowd } = scenario;
   if (crowd === undefined || crowd.size === 0) return scenario;

@@ -1,7 +1,4 @@
-/**
- * Computes the `bill` field of `measures({ isBilled: true })`, kept for callers of an earlier release. Superseded
- * by named metrics (`Reading`).
- */
+/** Computes the deprecated `bill` field of `measures()`, which named metrics (`Reading`) have replaced. */
 import type { Measures } from '../measure/measures.ts';
 import { booksIn } from './balances.ts';
 import type { Booked, LedgerSource } from './balances.ts';

@@ -1,7 +1,4 @@
-/**
- * Generates faults for any scenario: an isolated data centre, two that cannot talk, a slow replica, or a storm (added
- * delay and loss).
- */
+/** Generates faults for any scenario: isolated or separated data centres, a slow replica, or a network storm. */
 import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
@@ -12,7 +9,6 @@ export interface Place {
   readonly hosts: readonly string[];
 }
 
-/** The failure begins at `from` and is repaired at `to`. */
 export interface FailureSpan {
   readonly from: Micros;
   readonly to: Micros;
@@ -22,7 +18,7 @@ export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm';
 
 export interface GeneratedFailure {
   readonly kind: FailureKind;
-  /** Ids of the affected data centres: one for `off`, two for `apart`, otherwise none. */
+  /** Ids of the affected data centres: one if it is isolated, two if they are separated, otherwise none. */
   readonly places: readonly string[];
   readonly interventions: readonly Intervention[];
 }
@@ -78,7 +74,7 @@ export function apart(
   ];
 }
 
-/** Makes a replica slow: delays its link if it has exactly one and shares it with no host, or else its disk. */
+/** Slows a replica: delays its link if it has exactly one, shared with no other host; otherwise delays its disk. */
 export function slowReplica(
   { hosts, fibres }: Scenario,
   host: string,
@@ -111,7 +107,7 @@ export function stormOver(scenario: Scenario, { from, to }: FailureSpan): Interv
   return fibres.length === 0 ? [] : [{ kind: 'storm', at: from, fibres, duration: to - from }];
 }
 
-/** Lists the fault cases in order: none, each data centre isolated, each pair separated, host `slow` slowed, a storm. */
+/** Lists the failure cases: no fault, each data centre isolated, each pair separated, a slow host, and a storm. */
 export function failuresOf(
   scenario: Scenario,
   span: FailureSpan,

@@ -23,8 +23,7 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
-  // A settle or undo must target the original call's account; otherwise it would do nothing and still report
-  // success.
+  // A `settle` or `undo` must target the original call's account, or it would silently do nothing.
   const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
   const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
@@ -47,10 +46,7 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/**
- * Rejects cycles among the stages. A repeated call gives the same result, so a payment that enters a loop might
- * never leave it.
- */
+/** Rejects cycles among a payment's stages: a repeated call gives the same result, so a loop might never end. */
 function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
   const visit = (name: string, before: readonly string[]): ValidationFailure | null => {
@@ -91,7 +87,7 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
     refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // A payment cancelled before it arrived has no amount, so its cancel stage cannot make calls.
+  // A cancellation can overtake its payment, whose amount is then unknown, so the cancel stage may not make calls.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);

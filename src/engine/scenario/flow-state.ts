@@ -15,7 +15,7 @@ import { kindsOf } from './built-in-kinds.ts';
 export interface CallEffect {
   /** What the called service did, even if its reply was lost. `unknown`: all its replicas are down. */
   readonly effect: 'done' | 'held' | 'queued' | 'refused' | 'undone' | 'none' | 'unknown';
-  /** How often a retry took effect again, at a callee that is not idempotent. */
+  /** How many times retries repeated the call's effect, which happens only if the callee is not idempotent. */
   readonly repeats?: number;
 }
 
@@ -31,7 +31,7 @@ function inLedger(content: Content, call: OperationId): CallEffect {
   return { effect: entries.some(({ id }) => id === call) ? 'done' : 'none' };
 }
 
-/** The effect of a call on an account. Also works for a clearing centre, which stores postings alike. */
+/** The effect of a call on a bank account or a clearing centre. */
 function inAccount(content: Content, call: OperationId): CallEffect {
   const { fate = 'none', repeats } =
     accountOf(content).postings?.find(({ id }) => id === call) ?? {};

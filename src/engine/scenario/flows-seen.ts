@@ -1,7 +1,4 @@
-/**
- * A plain-data snapshot of a run's multi-step payments (flows), for the UI: each user-driven client's latest
- * operation, the open calls, and the load.
- */
+/** A snapshot of a run's multi-step payments (flows) for the UI: latest operations, open calls and load. */
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
 import type { FlowCall, FlowTable } from '../datatypes/flow/table.ts';
@@ -21,7 +18,7 @@ export interface TrailCall
   /** The call's name in the payment's state machine (`FlowTable`). */
   readonly name: string;
   readonly amount: number;
-  /** True if the callee's key holds rupees. */
+  /** True if the called key holds rupees. */
   readonly isMoney: boolean;
   /** True if the payment moved on without this call's reply, and has not since settled or undone the call. */
   readonly isAbandoned: boolean;
@@ -35,10 +32,7 @@ export interface Trail {
   readonly table: FlowTable;
   readonly to: Key | undefined;
   readonly amount: number;
-  /**
-   * What the client last heard: the payment's stage (null if the service did not know the payment) and when. Null if
-   * there was no reply.
-   */
+  /** The last status reply that the client got, if any. `stage` is null if the service did not know the payment. */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
   /** The result that a status check returned after a timeout. */
   readonly lateReply: string | null;
@@ -64,24 +58,17 @@ export interface FlowsSeen {
   /** By client id: the latest operation of each user-driven client that has made one. */
   readonly trails: Readonly<Record<string, Trail>>;
   readonly links: readonly Link[];
-  /**
-   * By replica index: the number of payments not in a final stage. Null if the replica is down or runs no
-   * multi-step payments.
-   */
+  /** By replica: its number of unfinished multi-step payments; null if it is down or runs none. */
   readonly unfinished: readonly (number | null)[];
   /**
-   * The current load, as lists of client ids: one entry per request in the last second, per status check in the
-   * last second, and per pending operation.
+   * Client ids, one per request in the last second. `checks` lists status checks likewise; `pending`, open operations.
    */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];
   readonly pending: readonly ClientId[];
   /** Counts of payments that timed out at the client but have since finished, by whether they succeeded. */
   readonly endedLate: { readonly ok: number; readonly other: number };
-  /**
-   * Money in transit: the initial minus the current total of the called banks' accounts. Null if the payments are
-   * not transfers between accounts, or a bank is down.
-   */
+  /** Money debited but not yet credited. Null if the payments are not bank transfers, or a bank is down. */
   readonly inFlight: number | null;
 }
 

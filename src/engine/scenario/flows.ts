@@ -26,7 +26,6 @@ export interface Flows {
   readonly awaited: (caller: string, callee: string) => AwaitedCalls | null;
   /** The clients that sent a status check in the last second, listed once per check. */
   readonly checking: () => readonly ClientId[];
-  /** The UI's snapshot of the multi-step payments that run at a service or call it. */
   readonly seen: (service: string) => FlowsSeen;
   /** Interbank payments with a money audit; null if there is no payment switch. The UI uses `seen` instead. */
   readonly payments: () => PaymentsView | null;

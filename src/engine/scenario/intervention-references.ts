@@ -146,7 +146,7 @@ function checkClientAct(
   return checkChange(service, asked.key, asked.change, `${path}.act.change`);
 }
 
-/** Returns a code for what the setting expects if `value` is invalid; null if it is valid. */
+/** If `value` is invalid, returns an error code naming what was expected; otherwise null. */
 function misfit(what: SetWhat, value: number): string | null {
   if (what === 'loss') {
     const isShare = value >= 0 && value <= 1 && Math.round(value * SHARES) / SHARES === value;
@@ -166,10 +166,7 @@ function misfit(what: SetWhat, value: number): string | null {
         : 'µs';
 }
 
-/**
- * Checks that the service exists and can switch consistency mode. It cannot if one of its data types, such as a bank
- * account, requires a replicated log.
- */
+/** Checks that the service exists and can switch mode, which it cannot if its data needs a replicated log. */
 function checkSwitch(
   { services }: Scenario,
   { service: id, mode }: Extract<Intervention, { kind: 'switch' }>,

@@ -17,7 +17,7 @@ export interface InvariantResult {
   readonly breaches: number;
 }
 
-/** The sum over all numeric registers of their worst value below zero, as seen by clients. */
+/** The sum of each register's worst overdraft, as seen by clients. */
 function registersBelowZero({ history, scenario }: Simulation): number {
   const lowest = new Map<string, number>();
   for (const { service, op, data, seen } of history) {
@@ -29,10 +29,7 @@ function registersBelowZero({ history, scenario }: Simulation): number {
   return [...lowest.values()].reduce((sum, value) => sum - value, 0);
 }
 
-/**
- * Evaluates the invariants that the scenario lists. Given an `audit` of its bank accounts, also checks that money is
- * conserved and no balance goes negative.
- */
+/** Evaluates the scenario's invariants. With an `audit`, also checks for lost money and negative bank balances. */
 export function invariantsOf(
   simulation: Simulation,
   measures: Measures,

@@ -37,20 +37,17 @@ export function readResultOf(
   return content.data === null || !show ? content.data : show(content).items;
 }
 
-/** The keys that can receive payments, which are the same as those that can pay. */
+/** The keys that can receive payments: those whose data type calls other services. */
 export function payeesOf(service: ServiceSettings): readonly Key[] {
   const kindOf = kindsOf(service);
   return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
 }
 
-/**
- * True if any key's data type requires a replicated log, as those that store each operation's result (such as bank
- * accounts) do.
- */
+/** True if any key needs a replicated log, because its data type stores each operation's result. */
 export const needsLog = (service: ServiceSettings): boolean =>
   Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
 
-/** True if all keys hold plain numbers, which lets the user type a reply on a replica's behalf. */
+/** True if all keys hold plain numbers. */
 export const holdsOnlyNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): boolean =>
   Object.keys(keys).length === 0;
 
@@ -72,7 +69,7 @@ export function checkChange(
     return checkFields(form, fields, payeesOf(service), `${path}.fields`);
   }
   const replaces = only !== undefined || (change.kind === 'set' && refusesWrites(service, key));
-  // This data type takes changes only from other services.
+  // True for a data type that only other services may change, not clients.
   const isClosed = acts.length === 0 && !only && kindsOf(service)(key).told !== undefined;
   if (!isAct && acts.length === 0 && !replaces && !isClosed) return null;
   const received = isAct ? change.name : change.kind;
@@ -80,7 +77,7 @@ export function checkChange(
   return refused('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
 }
 
-/** Returns the key or service that would fail validation of this intervention; null if it is valid. */
+/** Returns the name of the key or service for which this intervention is invalid; null if it is valid. */
 export function refusedBy(
   { clients, services }: Pick<Scenario, 'clients' | 'services'>,
   asked: Intervention,
@@ -127,7 +124,7 @@ function checkFields(
   return null;
 }
 
-/** Returns what the field expects if `value` is invalid; null if it is valid. */
+/** If `value` is invalid, returns an error code naming what was expected; otherwise null. */
 function misfit({ is }: ActField, value: string | number): string | null {
   if (is === 'text' || is === 'key')
     return typeof value === 'string' && value !== '' ? null : 'string';
@@ -136,10 +133,7 @@ function misfit({ is }: ActField, value: string | number): string | null {
   return value >= least ? null : `>=${least}`;
 }
 
-/**
- * Validates a workload against its keys' data types. Generated traffic only pays and adds, so it may only read
- * structured data such as sets, and may not overwrite CRDTs.
- */
+/** Checks that a workload makes only writes that its keys' data types support. */
 export function checkWorkload(
   service: ServiceSettings,
   workload: Workload,

@@ -12,10 +12,7 @@ import type { Micros } from '../model.ts';
 
 export interface KeySettings {
   kind: KindName;
-  /**
-   * How concurrent versions are resolved: the later write wins (default), the data type merges them, both stay as
-   * siblings until the next write, or the greater number wins.
-   */
+  /** How write conflicts are resolved: last write wins (default), a CRDT merge, keeping siblings, or the larger value. */
   join?: 'last-writer' | 'merge' | 'siblings' | 'greatest';
   /** The unit of the value. Absent for a plain number. */
   unit?: ValueUnit;

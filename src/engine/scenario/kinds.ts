@@ -5,7 +5,7 @@ import type { ServiceSettings } from './types.ts';
 export const mergesAny = ({ keys }: Pick<ServiceSettings, 'keys'>): boolean =>
   Object.values(keys ?? {}).some(({ join = 'last-writer' }) => join !== 'last-writer');
 
-/** Returns a service's data type lookup. The longest matching prefix in `keys` wins; the default is a wallet. */
+/** Builds a lookup from key to data type. The longest matching prefix in `keys` wins; the default is a wallet. */
 export const kindsAmong =
   (kinds: Readonly<Record<string, Kind>>) =>
   ({ keys }: Pick<ServiceSettings, 'keys'>): KindOf => {

@@ -27,10 +27,7 @@ export const messagesInFlight = (running: Running): readonly InFlightMessage[] =
       return { id, from, to, messageClass, serves, relayed: isRelayed(flight, running.replicas) };
     });
 
-/**
- * Builds the `MessageName` by which an intervention identifies a message, except for `nth`, its index among
- * identical messages.
- */
+/** Builds the `MessageName` by which an intervention identifies a message, without its `nth` index. */
 export function kindOfMessage(
   { services, clients }: Pick<Scenario, 'services' | 'clients'>,
   { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,
@@ -45,10 +42,7 @@ export function kindOfMessage(
   };
 }
 
-/**
- * Builds the full `MessageName` by which an intervention identifies a message. `all` lists the messages in flight,
- * including this one.
- */
+/** Builds a message's full `MessageName`, including its index among the identical messages in `all`. */
 export function nameOfMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
   message: InFlightMessage,

@@ -1,7 +1,4 @@
-/**
- * Upgrades runs saved by older engine revisions. Since revision 5, a stock split among replicas (`shares`) must merge
- * concurrent writes instead of using last-write-wins.
- */
+/** Upgrades runs saved before engine revision 5, since which `shares` keys may no longer use last-write-wins. */
 import { builtIn } from './library/index.ts';
 import { STRATEGY } from './strategies.ts';
 import { isFields, fieldsIn } from '../validation/spelling.ts';
@@ -54,10 +51,7 @@ const joinOf = ({ join = 'last-writer' }: Fields): unknown => join;
 const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
-/**
- * Appends the conflict resolution (`join`) settings that a run needs to stay valid after its scenario's key definitions
- * are migrated from `was` to `is`.
- */
+/** Appends the conflict resolution (`join`) settings that keep a run valid once its keys change from `was` to `is`. */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;
   const now = applied(is, settings);

@@ -13,10 +13,7 @@ type Join = NonNullable<Kind['join']>;
 
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
-/**
- * Returns one count per key of the acknowledged CRDT updates that are missing. `combine` computes it from the replicas'
- * values.
- */
+/** For each CRDT key, counts the acknowledged updates that are missing, using `combine` over its replicas. */
 function lacking(
   simulation: RunSource,
   combine: (
@@ -72,7 +69,7 @@ export const measuresIn = (
   const measures = measureKeySubset(measurer, simulation.now, part);
   const { services } = simulation.scenario;
   const kindOf = kindsOf(services[part.service]!);
-  // CRDTs and data that records each change are not checked for linearizability.
+  // CRDTs, and data types that store each operation's result, are not checked for linearizability.
   const isUnchecked =
     (part.hasFrontServices ?? part.isBilled ?? false) &&
     Object.keys(services[part.service]!.initial).some(

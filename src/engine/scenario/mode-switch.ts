@@ -9,10 +9,7 @@ import type { FullEngineParts } from './plain-parts.ts';
 import type { ResolvedService } from './presets.ts';
 import type { Scenario } from './types.ts';
 
-/**
- * Converts a replica's stored values, including initial ones, for a new consistency mode, using each data type's `move`
- * hook.
- */
+/** Converts a replica's stored values for a new consistency mode, using each data type's `move` hook. */
 function migrateVersions(
   versions: readonly HeldVersion[],
   { kindOf, initial }: ProtocolSetup,
@@ -25,7 +22,7 @@ function migrateVersions(
     const kind = kindOf(key);
     const held = versions.find((version) => version.key === key);
     const value = held?.value ?? { id: INITIAL, ...kind.initial(initial[key]!) };
-    // A never-written key can take a zero timestamp: its value is a CRDT, so timestamps do not order it.
+    // A key that was never written gets timestamp zero, which is harmless since CRDTs ignore timestamps.
     const version = held ?? { key, stamp: [0, 0] as const };
     return { ...version, value: { ...value, ...kind.move!(value, moving) } };
   });
@@ -45,7 +42,7 @@ export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
   const kindOf = parts.kindsOf(service.settings);
   const now = protocolSetup(service, scenario, { draw, kindOf });
   const { enter, agreesBy: to } = protocolNamed(parts, service.protocol);
-  // Validation allows a switch only to the modes in `MODES`.
+  // `enter` is defined, because validation allows a switch only to protocols that have it.
   const entering = enter!(now, at);
   const withPolicy = (next: Successor): Successor => ({
     ...next,

@@ -1,7 +1,4 @@
-/**
- * A description of the model for the user: each service's full configuration and the network's delays, derived
- * from what the simulation actually runs.
- */
+/** Describes the simulated model to the user: each service's full configuration and the network's delays. */
 import { expected } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import { protocolSetup } from './protocol-setup.ts';
@@ -30,7 +27,7 @@ export interface DelayRange {
 
 export interface ModelCard {
   readonly services: readonly ServiceModel[];
-  /** One-way shortest-route delay over all pairs of sites with a host. */
+  /** The range of one-way delays between sites that have a host, by the shortest route. */
   readonly pairs: DelayRange | null;
   readonly cables: DelayRange | null;
   readonly access: DelayRange | null;

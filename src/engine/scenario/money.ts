@@ -28,7 +28,7 @@ function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): reado
   return Object.keys(service.initial).filter((key) => is(kindOf(key)));
 }
 
-/** The account keys of a bank service. For a payment switch's customer keys, see `payersAt`. */
+/** The keys of a service that are bank accounts. */
 export const accountsAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name, unit }) => name === KINDS.account.name && !unit);
 export const payersAt = (service: ServiceSettings): readonly Key[] =>
@@ -85,10 +85,7 @@ function furthestReplica(
   );
 }
 
-/**
- * The leader, provided that no replica has applied more. Without a leader, returns undefined, because a replica
- * that is down may be ahead of those that are up.
- */
+/** The leader, if no replica has applied more. A follower will not do, since a crashed replica may be ahead of it. */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
   service: number,
@@ -103,16 +100,13 @@ function upToDateLeader(
 const counts = (take: Posting | undefined): boolean =>
   take?.fate === 'done' || take?.fate === 'held';
 
-/** True if a debit was refunded. An undo that arrived before its debit has amount 0. */
+/** True if a debit was refunded. Amount 0 means that the undo arrived first, so nothing was debited. */
 const isReturned = (take: Posting | undefined): boolean =>
   take?.fate === 'undone' && take.amount !== 0;
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
-/**
- * Returns a lookup of where a payment's money is if it was debited but not credited: in transit, paid to an outside
- * party, or lost.
- */
+/** Builds a lookup of where debited but uncredited money is: in transit, paid to an outside party, or lost. */
 function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
   const known = new Map<OperationId, 'paidOut' | 'gone'>();
   for (const [index, service] of Object.values(services).entries()) {
@@ -146,10 +140,7 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
     (service) => furthestReplica(replicas, service),
   );
 
-/**
- * Totals the money in the system. `bankerOf` and `callerOf` choose which replica to read for each bank and each payment
- * service.
- */
+/** Totals the money. `bankerOf` and `callerOf` pick the replica to read for each bank and payment service. */
 export function moneyBy(
   scenario: Scenario,
   bankerOf: LedgerReplicaOf,
@@ -206,7 +197,7 @@ export function paymentsAt(
   { protocol, state }: LedgerReplica,
   payers: readonly Key[],
 ): readonly Payment<SwitchStage>[] {
-  // A plain loop: the page calls this five times a second, and flatMap is several times slower.
+  // A plain loop, since `flatMap` is several times slower and the UI calls this often.
   const all: Payment<SwitchStage>[] = [];
   for (const key of payers) all.push(...paymentsOf<SwitchStage>(protocol.held(state!, key)));
   return all;

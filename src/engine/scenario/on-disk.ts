@@ -4,10 +4,7 @@ import type { Key, OperationId } from '../model.ts';
 import type { DynamoRecord } from '../protocol/dynamo/types.ts';
 import type { RaftRecord } from '../protocol/raft/messages.ts';
 
-/**
- * True if the payment may be in the replica's log, applied or not, or in the wallet that a crashed replica will
- * recover.
- */
+/** True if the replica's disk may hold the payment, whether or not it has been applied. */
 export function isOnDisk(replica: ReplicaView, key: Key, id: OperationId): boolean {
   const { protocol, state, journal } = replica;
   if (protocol.agreesBy === 'log') {

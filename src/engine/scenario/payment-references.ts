@@ -13,8 +13,7 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // Check that each payer's bank account records the result of every change and supports every action that the payment
-  // calls.
+  // Each payer's account must store operation results and support every action that the payment calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
@@ -46,8 +45,7 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
-    // These data types apply each change exactly once, which needs a replicated log, so the service must stay in a
-    // log-based mode.
+    // Data types that apply each change exactly once need a replicated log, so the service's mode must be fixed to one.
     if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
       return fieldConflict(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,

@@ -25,12 +25,9 @@ export interface PaymentTally {
   readonly paidLate: number;
   /** Pending payments that were later refunded or never debited. */
   readonly returnedLate: number;
-  /** When the switch last got a bank's final reply for a pending payment; 0 if it has got none. */
+  /** When the payment switch last got a bank's final reply for a pending payment; 0 if never. */
   readonly lastKnownAt: Micros;
-  /**
-   * Counts of payments that do not involve the failing bank (the one with the most timeouts), made since its first
-   * timeout. Null if no bank timed out.
-   */
+  /** Counts of payments that do not involve the failing bank, since its first timeout. Null if no bank timed out. */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })
     | null;
@@ -69,10 +66,7 @@ export interface TrackedPayment extends Pick<
 
 export interface BankView {
   readonly service: string;
-  /**
-   * The account whose balance the map shows for this bank: that of its first user-driven client, else its first
-   * account.
-   */
+  /** The account whose balance the map shows for this bank. */
   readonly account: Key;
   /** Number of the switch's calls that this bank has not answered. */
   readonly calls: number;
@@ -84,10 +78,7 @@ export interface PaymentsView {
   readonly money: Omit<Money, 'posted' | 'change'> | null;
   readonly tally: PaymentTally;
   readonly banks: readonly BankView[];
-  /**
-   * The number that the map shows for each replica: a bank's account balance, or the payment switch's count of
-   * unfinished payments. Null for other or crashed replicas.
-   */
+  /** By replica: the number shown on the map (a bank's balance, or the payment switch's unfinished payments), if any. */
   readonly signs: readonly (number | null)[];
   /** The last payment of each user-driven client that has made one, by client id. */
   readonly phones: Readonly<Record<string, TrackedPayment>>;
@@ -160,7 +151,6 @@ function pendingStatusOf(flows: FlowQueries, id: OperationId): PendingPaymentSta
   return { checks, nextAt, last: seen && { stage, at: seen.at }, told };
 }
 
-/** Describes the last payment in `own`, the list of all payments by one client. */
 function trackLastPayment(
   own: readonly OperationRecord[],
   known: Known,
@@ -226,10 +216,7 @@ function signsOf(simulation: Simulation, banks: readonly BankView[]): PaymentsVi
   });
 }
 
-/**
- * Builds the UI's view of interbank payments. Null if there is no payment switch; with several, each bank's
- * figures refer to the first.
- */
+/** Builds the UI's view of interbank payments through the first payment switch; null if there is none. */
 export function paymentsViewOf(simulation: Simulation, flows: FlowQueries): PaymentsView | null {
   const { scenario, history, hands } = simulation;
   const [caller] = Object.entries(scenario.services).find(([, one]) => payersAt(one)[0]) ?? [];

@@ -1,7 +1,4 @@
-/**
- * The parts that a simulation is composed of. The page starts with Raft alone and lazy-loads the rest when a run
- * needs it.
- */
+/** The components of a simulation. The app starts with only Raft's, and lazy-loads the rest when needed. */
 import type { KindOf } from '../datatypes/record.ts';
 import { allWallets } from '../datatypes/wallet/record.ts';
 import type { CallsFor } from '../kernel/calls.ts';
@@ -55,7 +52,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** Null: the Raft-only engine has only wallets, which accept every payment, so requests need no check. */
+  /** No request validator is needed, since the Raft-only engine has only wallets. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

@@ -1,12 +1,9 @@
-/** Resolves the scenario of the guided intro without the schema, so that it can run before the validator loads. */
+/** Resolves the intro's scenario without validation, so that it can run before the validator has loaded. */
 import { mumbai } from './library/mumbai.ts';
 import { plainParts } from './plain-parts.ts';
 import type { Intervention, Mode, Run, Scenario } from './types.ts';
 
-/**
- * The result of `resolveScenario` for `mumbai` without settings. Null for any other run, which needs the full
- * validator.
- */
+/** Resolves a run of the unmodified `mumbai` scenario. Null for any other run, which needs `resolveScenario`. */
 export function plainScenario(run: Run): Scenario | null {
   if (run.scenario !== mumbai.name || run.settings.length > 0) return null;
   return withMode(mumbai, run.mode);
@@ -27,7 +24,7 @@ const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
 export const interventionNeedsFullEngine = ({ kind }: Pick<Intervention, 'kind'>): boolean =>
   BEYOND_PLAIN.has(kind);
 
-/** Like `plainScenario`, but null unless the run needs only the Raft-only engine that loads first. */
+/** Resolves a run's scenario if the run needs only the Raft-only engine; otherwise null. */
 export function plainRaft(run: Run): Scenario | null {
   if (run.interventions.some(interventionNeedsFullEngine)) return null;
   const scenario = plainScenario(run);

@@ -64,7 +64,6 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   return null;
 }
 
-/** True if the service's adaptive policy would work in `mode`. */
 export const fitsPolicy = (service: ServiceSettings, mode: Mode): boolean =>
   activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
@@ -102,7 +101,6 @@ function checkRule(rule: PolicyRule, hosts: readonly string[], path: string) {
     : null;
 }
 
-/** Validates a service's adaptive policy. `setup` is the setup of the service's configured protocol. */
 export function checkPolicy(
   service: ServiceSettings,
   setup: ProtocolSetup,

@@ -1,7 +1,4 @@
-/**
- * Resolves each service's mode to a protocol and levels. Separate from the schema, so that the page can load it
- * early.
- */
+/** Resolves each service's mode to a protocol and levels. Separate from the schema, so that it can load first. */
 import type { Micros } from '../model.ts';
 import { MODE_PRESETS, SERVICE_MODES } from '../protocol/modes.ts';
 import type { Levels, ModePreset } from '../protocol/record.ts';
@@ -18,7 +15,6 @@ export interface ResolvedService extends Levels {
   readonly settings: ServiceSettings;
 }
 
-/** Mode presets by name: those of modes.ts, or of a custom set of protocols. */
 export type ModePresets = Readonly<Record<string, ModePreset>>;
 
 export const modePreset = (mode: Mode): ModePreset => MODE_PRESETS[mode];
@@ -59,10 +55,7 @@ export function resolveService(
   };
 }
 
-/**
- * Resolves a service as if switched to `mode`. Leaving Tunable mode drops the user's read and write levels, which could
- * make AP refuse requests.
- */
+/** Resolves a service as if switched to `mode`. Leaving Tunable mode drops the custom read and write levels. */
 export function resolveServiceInMode(
   id: string,
   settings: ServiceSettings,

@@ -1,7 +1,4 @@
-/**
- * Decides whether a run guarantees an invariant. A guarantee ends with the mode, strategy or setting that provides
- * it.
- */
+/** Decides whether a run still guarantees an invariant, given its modes, strategy and settings. */
 import { undoesCredit } from '../datatypes/flow/table.ts';
 import { KINDS } from '../datatypes/index.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
@@ -93,10 +90,7 @@ const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
       !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
   );
 
-/**
- * True if the run changed service `id`, compared with the scenario `before`, so that the invariant is no longer
- * guaranteed.
- */
+/** True if the run's changes to service `id`, relative to the scenario `before`, void the invariant's guarantee. */
 function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
@@ -126,7 +120,7 @@ export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Play
   const ids = Object.keys(scenario.services);
   const strategy = String(strategyOf(run));
   const isVoid = !SURVIVE_ROLLBACK.has(name) && wasTakenOver(played);
-  // A strategy's guarantee covers takeovers scripted in its scenario, but not those the user forces.
+  // A takeover forced by the user voids the guarantee; one scripted in the scenario does not.
   if (isVoid && run.interventions.some(({ kind, at }) => kind === 'takeover' && at <= played.now))
     return false;
   const byStrategy = strategyOf(run) !== null && promisedIn.includes(strategy);

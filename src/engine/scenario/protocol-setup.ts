@@ -9,10 +9,7 @@ import type { Scenario } from './types.ts';
 
 const nothingRuns = (): number => 0;
 
-/**
- * Builds the configuration that a service's protocol is started with. Pass `draw` (randomness) to run it, and `kindOf`
- * (each key's data type) to run or validate it.
- */
+/** Builds a protocol's configuration for a service. Running it needs `draw` and `kindOf`; validating it, `kindOf`. */
 export function protocolSetup(
   service: ResolvedService,
   { sites, hosts, clients }: Pick<Scenario, 'sites' | 'hosts' | 'clients'>,

@@ -1,6 +1,6 @@
 /**
- * Analyses a Dynamo service's configuration without running it: quorum sizes, their guaranteed overlap, and who
- * can still read and write under each named cut once it is detected. A test compares this with simulated runs.
+ * Analyses a Dynamo service without running it: quorum sizes, their overlap, and who can read and write under each
+ * predefined partition.
  */
 import type { Key } from '../model.ts';
 import { dynamoProtocol } from '../protocol/dynamo/dynamo.ts';
@@ -27,7 +27,7 @@ export interface LevelRequirement {
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** One replica of a key, and whether it is in the write and the read quorum of the pair that overlaps least. */
+/** One replica of a key, and whether it is in the write and read quorums chosen to overlap least. */
 export interface QuorumReplica {
   readonly host: string;
   readonly region: string;
@@ -51,13 +51,13 @@ export interface SideAbility {
 
 export interface CutAbility {
   readonly id: string;
-  /** The sides, smallest first. There is one if the cut partitions nothing. */
+  /** The partition's sides, smallest first. Just one if the cut leaves all hosts connected. */
   readonly sides: readonly SideAbility[];
 }
 
 export interface ReplicationFactor {
   readonly count: number;
-  /** The maximum for `count`: the number of hosts, in total or in the smallest region. */
+  /** The largest possible replication factor: the number of hosts, in total or in the smallest region. */
   readonly most: number;
   readonly where: 'anywhere' | 'every-region';
 }
@@ -69,17 +69,14 @@ export interface QuorumAnalysis {
   readonly read: LevelRequirement;
   /** The number of replicas that any write and later read must share, unless fallbacks are used. */
   readonly shared: number;
-  /**
-   * Replicas that a read and a write quorum must share if both requests start in the same region. Exceeds `shared` only
-   * for LOCAL levels.
-   */
+  /** The guaranteed quorum overlap if the read and the write start in one region. Exceeds `shared` for LOCAL levels. */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */
   readonly standIns: boolean;
   readonly cuts: readonly CutAbility[];
 }
 
-/** Analyses the quorums of service `id` for `key`, which matters if not every host stores it. */
+/** Analyses the quorums of service `id` for one key. */
 export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): QuorumAnalysis {
   const service = resolveService(id, scenario.services[id]!);
   const config = resolveDynamoConfig(
@@ -123,7 +120,7 @@ function replicationFactorOf(config: DynamoConfig): ReplicationFactor {
   return { count: perRegion, most: Math.min(...machines.values()), where: 'every-region' };
 }
 
-/** Finds the write region and read region whose quorums overlap least, since levels may be local. */
+/** Finds the pair of regions whose write and read quorums overlap least. */
 function leastSharing(config: DynamoConfig, { owners }: PreferenceList) {
   const region = regionOf(config);
   const regions = [...new Set(config.members.map(region))];

@@ -1,7 +1,4 @@
-/**
- * Finds the payments whose reply disagrees with the account balances ("conflicts"). Their amounts add up to the total
- * acknowledged minus the total debited.
- */
+/** Finds the payments whose reply disagrees with the account balances, and by how much. */
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -15,7 +12,7 @@ export const CONFLICT_KINDS = [
   'declined', // Acknowledged, then declined by the bank.
   'waiting', // Acknowledged but not yet booked.
   'untold', // Booked but never acknowledged.
-  'late', // Missed its batch but has been paid since.
+  'late', // Settled, but later than the batch in which it was due.
 ] as const;
 export type ConflictKind = (typeof CONFLICT_KINDS)[number];
 
@@ -32,7 +29,7 @@ export interface Conflict {
   readonly kind: ConflictKind;
   readonly way: PaymentMethod;
   readonly key: Key;
-  /** The payments involved: one, or for an overdraft (`below-zero`) the concurrent payments that caused it. */
+  /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
   /** This conflict's contribution to the gap between the total acknowledged and the total debited. */
   readonly rupees: number;
@@ -50,7 +47,7 @@ export interface Reconciliation {
   readonly covered: number;
 }
 
-/** A payment accepted within this time before a batch does not count as late if it is settled in the next batch. */
+/** A payment accepted this shortly before a batch may slip to the next batch without counting as late. */
 const BATCH_GRACE: Micros = 1_000_000;
 
 export function paymentAmountOf({ op }: OperationRecord): number {
@@ -92,7 +89,7 @@ function belowZero({ asked, booked, first }: AccountBook): Discrepancy | null {
   return { kind: 'below-zero', of, rupees: short, from: left + sum(of.map(paymentAmountOf)) };
 }
 
-/** Reconciles `books` (default: all accounts). Conflicts are sorted by kind, then by first payment. */
+/** Reconciles the accounts in `books` with the replies to clients. Discrepancies are sorted by kind. */
 export function reconcile(
   run: LedgerSource,
   books: readonly AccountBook[] = booksIn(run),

@@ -1,7 +1,4 @@
-/**
- * Validation beyond the schema: ids exist and are unique, minima do not exceed maxima, and a service's hosts are
- * connected. Each check returns its first problem, or null.
- */
+/** Validation beyond the schema: ids exist and are unique, ranges are ordered, and hosts are connected. */
 import { SECOND } from '../model.ts';
 import { checkIds, fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
@@ -46,7 +43,7 @@ export function checkReferences(scenario: Scenario): ValidationFailure | null {
     const problem = check(scenario, names);
     if (problem) return problem;
   }
-  // These two follow references, so they run only once all references are valid.
+  // These two checks look up ids, so they run only once all references are valid.
   return checkReach(scenario) ?? checkTraffic(scenario);
 }
 
@@ -194,10 +191,7 @@ function reachOf({ sites, fibres }: Scenario): (site: string) => ReadonlySet<str
   };
 }
 
-/**
- * Rejects scenarios with too many messages per second, which a small file can easily request. The estimate is a
- * rough upper bound: heartbeats between all pairs, plus a request and reply per replica for each operation.
- */
+/** Rejects scenarios whose estimated messages per second, from heartbeats and requests, exceed the limit. */
 function checkTraffic(scenario: Scenario): ValidationFailure | null {
   let traffic = 0;
   const check = (path: string, perSecond: number): ValidationFailure | null => {

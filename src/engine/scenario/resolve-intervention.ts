@@ -99,7 +99,6 @@ function resolve(
     }
     case 'takeover':
     case 'transfer': {
-      // Always include the new leader (`host`) among the voters.
       const voters = [act.host, ...(act.hosts ?? [])];
       const { service, all } = serviceWith(scenario, act.service, voters);
       const members = act.hosts ? replicasOn(all, voters) : null;
@@ -148,7 +147,7 @@ function resolveMessage(
   };
 }
 
-/** Resolves a client's `move` to its new replica's `Slot`, an index over all services' replicas. */
+/** Resolves a client's `move` to the run-wide index (`Slot`) of its new replica. */
 function resolveMove(
   scenario: Scenario,
   { at, client: id, host }: Extract<Intervention, { kind: 'move' }>,
@@ -161,8 +160,7 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home } = scenario.clients[client]!;
-      // A client moved back to its original host returns to its own original site, which need not be that host's
-      // site.
+      // A client moved back to its original host returns to its original site, which may differ from the host's.
       const place = position(scenario.sites, host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

@@ -1,7 +1,4 @@
-/**
- * Normalizes the spelling of hand-typed scenarios and runs. Files and options pass through here once; links, the
- * editor and validators accept only the canonical spelling.
- */
+/** Normalizes the spelling of hand-typed scenarios and runs, since validators accept only the canonical form. */
 import * as v from 'valibot';
 import { KINDS } from '../datatypes/index.ts';
 import type { Kind } from '../datatypes/record.ts';
@@ -22,7 +19,7 @@ import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
-/** Maps the name of a field that refers to an id to a lookup from the typed text to the declared id. */
+/** By field name: a function that maps a hand-typed id to its declared spelling. */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
 
 const idsOf = (list: unknown): string[] =>
@@ -59,10 +56,7 @@ function referencesOf(scenario: UnknownFields): References {
   );
 }
 
-/**
- * Normalizes the spelling of each reference to match its declaration. `field` is the name of the field holding
- * `data`.
- */
+/** Respells each id in `data` to match its declaration. `field` is the name of the field that holds `data`. */
 function withReferences(data: unknown, references: References, field = ''): unknown {
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;
   if (typeof data !== 'object' || data === null || isOverlong(data)) return data;
@@ -76,10 +70,7 @@ function withReferences(data: unknown, references: References, field = ''): unkn
   );
 }
 
-/**
- * Normalizes the spelling of a type-specific operation (`act`), whose fields are defined by the data types rather
- * than the schema.
- */
+/** Normalizes the spelling of an operation specific to a data type (`act`), which the schema does not cover. */
 function respelledAct(act: UnknownFields, references: References): UnknownFields {
   const forms = Object.values<Kind>(KINDS).flatMap(({ acts = [] }) => acts);
   const name = matcher(forms.map((form) => form.name))(String(act['name']));

@@ -17,7 +17,7 @@ interface Played {
   readonly services: readonly ResolvedService[];
 }
 
-/** Returns a test of whether any service's protocol reports being affected by the named change. */
+/** Builds a test of whether the named engine fix affects any of a run's services. */
 const corrected =
   (name: string) =>
   ({ scenario, services }: Played): boolean =>
@@ -50,7 +50,7 @@ const merging = (played: Played): readonly ResolvedService[] =>
 /** Every data type with a size limit holds at least this many entries. */
 const GUARANTEED_ENTRIES = 500;
 
-/** True if the run may make enough changes to reach a key's size limit. Each character of a text counts as one. */
+/** True if the run may make enough changes to fill a key to its size limit. Each typed character is one change. */
 function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService): boolean {
   const kindOf = fullEngineParts.kindsOf(settings);
   const asked = new Map<string, number>();
@@ -87,7 +87,7 @@ const DIFFERENCES = {
           readRepair === 'blocking' && settings.readRepair === undefined,
       ),
   },
-  /** Messages lost on a link are retransmitted. */
+  /** Since revision 3, messages lost on a link are retransmitted. */
   'sent-again': {
     since: 3,
     meets: ({ scenario, acts }) =>
@@ -96,7 +96,7 @@ const DIFFERENCES = {
         (act) => act.kind === 'storm' || (act.kind === 'set' && act.path.endsWith('.loss')),
       ),
   },
-  /** A Raft leader that is the sole voter does not step down. */
+  /** Since revision 3, a Raft leader that is the sole voter does not step down. */
   'lone-leader': {
     since: 3,
     meets: (played) =>
@@ -105,12 +105,9 @@ const DIFFERENCES = {
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /**
-   * Since revision 4, under the real systems' defaults (`asShipped`), hinted handoff waits for its timer even if the
-   * target replica is back.
-   */
+  /** Since revision 4, with the real systems' defaults, hints are sent only on a timer, not when a replica returns. */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
-  /** A Raft leader writes to disk in parallel with its followers. */
+  /** Since revision 3, a Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
     since: 3,
     meets: (played) => logged(played).length > 0 && hasDisks(played),
@@ -122,10 +119,7 @@ const DIFFERENCES = {
     since: 5,
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
-  /**
-   * Since revision 5, a request that exceeds a replica's spending limit or share of a stock counts as `failed`, and a
-   * negative `add` is limited too.
-   */
+  /** Since revision 5, exceeding a replica's spending or stock limit counts as `failed`, even for a negative `add`. */
   'limits-fail': {
     since: 5,
     meets: hasKeys(

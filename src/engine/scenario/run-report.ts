@@ -38,7 +38,7 @@ export function domainOfRun({
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
     // Check only registers for double booking: a CRDT keeps both of two changes made from one version.
     doubleBooking: where(isRegisterAt),
-    // Do not check payments and orders for overselling: they draw on an account elsewhere, not on their own key.
+    // Check only registers and CRDTs for overselling: payments and orders spend from another service's key.
     overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
   });
 }
@@ -47,7 +47,7 @@ export interface RunSnapshot {
   readonly now: Micros;
   readonly scenario: Scenario;
   mode(service: string): Mode;
-  /** By link: the position of its cut, or negative if it is intact. */
+  /** By link: where along it the cut is, or negative if it is intact. */
   readonly cuts: readonly number[];
   readonly faults: Pick<Faults, 'blocked' | 'held' | 'fibres' | 'hosts'>;
   readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
@@ -69,10 +69,7 @@ const isQuick = ({ faults: { fibres, hosts } }: RunSnapshot): boolean =>
   Object.keys(fibres).length === 0 &&
   Object.values(hosts).every(({ diskExtra }) => diskExtra === 0);
 
-/**
- * Whether the replicas should have converged and have, and which writes were lost. `end` overrides the scenario's
- * duration.
- */
+/** Reports whether convergence is due, whether the replicas have converged, and which writes were lost. */
 export function convergenceStatusOf(
   snapshot: RunSnapshot,
   {

@@ -1,7 +1,4 @@
-/**
- * Compares runs and their parts by JSON. Runs are immutable, often compared and may be large, so each part's JSON
- * is cached.
- */
+/** Compares runs by JSON. Runs are immutable and may be large, so each part's JSON is cached. */
 import type { Micros } from '../model.ts';
 import type { Intervention, Run } from './types.ts';
 

@@ -1,7 +1,4 @@
-/**
- * The valibot schemas of version 1 scenarios and runs, asserted below to match types.ts. They check shape and
- * ranges; references.ts checks references. Parse functions return a value or a problem and never throw.
- */
+/** The valibot schemas of scenarios and runs. They check shape and ranges; references.ts checks the rest. */
 import * as v from 'valibot';
 import {
   id,
@@ -311,10 +308,7 @@ export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | 
   return named.ok ? null : named.problem;
 }
 
-/**
- * Validates a scenario except for its `strategies` (named sets of settings), which no longer matter once one has been
- * applied.
- */
+/** Validates a scenario but not its `strategies`, which no longer matter once one has been applied. */
 export function parseChosen(data: unknown): Parsed<Scenario> {
   const shape = parseShape(scenarioSchema, data);
   if (!shape.ok) return shape;
@@ -326,10 +320,7 @@ export function parseScenario(data: unknown): Parsed<Scenario> {
   return parsed.ok ? (checkStrategies(parsed.value, parseChosen) ?? parsed) : parsed;
 }
 
-/**
- * Returns all shape problems, or else the first problem of each reference check. Empty if and only if
- * `parseScenario` accepts the data.
- */
+/** All schema errors or, if there are none, the first error of each reference check. Empty for a valid scenario. */
 export function scenarioProblems(data: unknown): readonly Problem[] {
   const { value, problems } = judgeShape(scenarioSchema, data);
   if (problems.length > 0) return problems;
@@ -346,7 +337,7 @@ export function unfinishedScenario(data: unknown): Scenario | null {
 
 /** Validates a run given as plain data. A built-in scenario name is checked only when it is resolved. */
 export function parseRun(data: unknown): Parsed<Run> {
-  // Validate an inline scenario separately, because a union would hide its specific errors.
+  // Validate an inline scenario separately, since the schema's union type would hide its specific errors.
   const own = (data as { readonly scenario?: unknown } | null | undefined)?.scenario;
   if (typeof own === 'object' && own !== null) {
     const scenario = parseScenario(own);
@@ -368,7 +359,6 @@ export function parseRunOf(scenario: Run['scenario'], rest: unknown): Parsed<Run
 }
 
 function inOrder(run: Run): Parsed<Run> {
-  // Sort by time. The sort is stable, so simultaneous interventions keep their order.
   const value = { ...run, interventions: run.interventions.toSorted((a, b) => a.at - b.at) };
   if (typeof value.scenario === 'string') return passed(value);
   return checkRunReferences(value, value.scenario) ?? passed(value);

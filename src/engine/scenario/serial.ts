@@ -1,4 +1,3 @@
-/** Helpers that decide whether a service uses Paxos (a SERIAL or LOCAL_SERIAL consistency level). */
 import { isSerial } from '../validation/level.ts';
 import type { SerialLevel } from '../validation/level.ts';
 import { mergesAny } from './kinds.ts';
@@ -14,6 +13,6 @@ export function serialLevelIn(
   return modePreset(mode).agreesBy === 'versions' && isSerial(write) ? write : null;
 }
 
-/** True unless the service has CRDTs or staleness bounds, which validation refuses together with Paxos. */
+/** True if the service may use Paxos, which is incompatible with CRDTs and staleness bounds. */
 export const allowsSerial = (service: ServiceSettings): boolean =>
   !mergesAny(service) && service.dynamo?.age !== true && service.dynamo?.darkAfter === undefined;

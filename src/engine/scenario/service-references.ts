@@ -76,8 +76,7 @@ function checkKind(
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
   const { join: merges, siblings, greatest }: Kind = KINDS[kind];
-  // A stock split into per-replica shares cannot use last-write-wins, which would forget sales and sell the same
-  // stock again.
+  // Stock split into per-replica `shares` cannot use last-write-wins, which would lose sales and oversell.
   const joins = [
     ...(kind === 'shares' ? [] : ['last-writer']),
     ...(merges ? ['merge'] : []),

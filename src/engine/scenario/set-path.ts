@@ -1,6 +1,6 @@
 /**
- * What a `set` intervention changes: a link's `loss` (a probability with at most six decimals), or a link's
- * `extra` latency or a host's `disk` delay (whole microseconds), or the waiting room's `rate` (requests a second).
+ * What a `set` intervention changes: a link's `loss` probability or `extra` latency (µs), a host's `disk` delay (µs),
+ * or the admission queue's `rate` (requests/s).
  */
 export type SetWhat = 'loss' | 'extra' | 'disk' | 'rate';
 export interface SetTarget {
@@ -14,7 +14,6 @@ export const SHARES = 1_000_000;
 
 const RATE = 'waitingRoom.rate';
 
-/** Parses `fibres.ID.loss`, `fibres.ID.extra`, `hosts.ID.disk` or `waitingRoom.rate`; null for any other path. */
 export function parseSetPath(path: string): SetTarget | null {
   if (path === RATE) return { what: 'rate', id: '' };
   const [, fibre, what, host] =

@@ -1,7 +1,4 @@
-/**
- * Resolves a run's scenario: looks it up, applies the chosen strategy, then `mode`, then each `path=value` setting
- * in order, and validates the result. presets.ts then resolves the modes.
- */
+/** Resolves a run's scenario: applies its strategy, then its mode, then its settings, and validates the result. */
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed } from '../validation/problem.ts';
 import { microsOf } from '../validation/time-text.ts';
@@ -21,8 +18,8 @@ import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from './strategies.ts
 import type { Run, Scenario, Setting } from './types.ts';
 
 /**
- * Returns a fresh copy of the scenario that a run executes: mode and settings applied, background clients
- * generated, disabled timeline entries removed. Fails on an unknown name, path or reference, or an invalid value.
+ * Returns a validated copy of the scenario as the run executes it: with settings applied, background clients generated
+ * and disabled timeline entries removed.
  */
 export function resolveScenario(run: Run): Parsed<Scenario> {
   const scenario = writtenScenario(run);
@@ -49,10 +46,7 @@ export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   return explicit.ok ? ownNumbers(explicit.value) : [];
 }
 
-/**
- * Applies the run's strategy, mode and settings to its scenario. `bare` first removes a built-in scenario's protocol
- * options, so that defaults apply.
- */
+/** Applies a run's strategy, mode and settings. If `bare`, first drops a built-in scenario's protocol options. */
 function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
   const base = baseOf(run);
   if (!base.ok) return base;

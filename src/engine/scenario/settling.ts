@@ -1,7 +1,4 @@
-/**
- * How long replicas get to converge. Eventual consistency is violated only once the network has been healthy, and
- * the replicas have made no progress, for long enough that every repair mechanism has had its turn.
- */
+/** How long replicas get to converge on a healthy network before eventual consistency counts as violated. */
 import { SECOND } from '../model.ts';
 import { sampleDelay } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
@@ -11,10 +8,7 @@ import { protocolNamed } from './plain-parts.ts';
 import { resolveServiceInMode } from './presets.ts';
 import type { Mode, Scenario } from './types.ts';
 
-/**
- * Number of sequential fsyncs in one election or repair exchange. Each is assumed to take the `SLOW` quantile of
- * the disk's latency.
- */
+/** Sequential fsyncs to allow for in one election or repair, each at the `SLOW` quantile of disk latency. */
 const SYNCS = 4;
 const SLOW = 0.999;
 

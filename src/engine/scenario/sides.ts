@@ -2,12 +2,8 @@ import type { Availability, Period } from '../measure/measures.ts';
 import type { Scenario, Site } from './types.ts';
 
 export interface Side {
-  /**
-   * The scenario's name for a partition side with exactly these hosts, or else their regions and sites joined by
-   * '+'. A name such as "north" is used only if it is geographically true.
-   */
+  /** The side's name from the scenario, such as "north", or else its regions and sites joined by '+'. */
   readonly name: string;
-  /** Host ids, in scenario order. */
   readonly hosts: readonly string[];
 }
 
@@ -41,7 +37,7 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** A compass direction in which these hosts lie beyond all others, preferring `claimed`; null if none. */
+/** The compass direction of these hosts relative to all the others, preferring `claimed`; null if there is none. */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],
@@ -56,7 +52,7 @@ function directionOf(
   return [claimed, ...Object.keys(COMPASS)].find(lies) ?? null;
 }
 
-/** The hosts' sites, with a region named instead if all its sites with hosts are included. */
+/** Names the hosts' locations: a region if they cover all of it, or else the individual sites. */
 function placesOf({ sites, hosts: all }: Scenario, hosts: readonly string[]): readonly string[] {
   const siteOf = new Map(all.map(({ id, site }) => [id, site]));
   const here = new Set(hosts.map((host) => siteOf.get(host)!));
@@ -102,7 +98,7 @@ export interface NamedPeriod extends Pick<Period, 'since' | 'until' | 'byPlace'>
   readonly sides: readonly NamedSide[];
 }
 
-/** Cache keyed by a period's array of cut links, which all clones of a run share. */
+/** Caches each partition's sides, keyed by its array of cut links, which all clones of a run share. */
 const named = new WeakMap<Period['cut'], readonly (Side & { readonly id: number })[]>();
 
 /** The sides with hosts, in host order, followed by those with only clients. */

@@ -1,7 +1,4 @@
-/**
- * The engine's public interface: a simulation of one Run, used by the worker, the CLI and the tests.
- * `createSimulation` is in create.ts.
- */
+/** The engine's public interface: a simulation of one run. Create one with `createSimulation` (create.ts). */
 import type { SessionStatus } from '../checker/verdict.ts';
 import type { LogEvent } from '../event-log/happenings.ts';
 import type { Moments } from '../event-log/moments.ts';
@@ -38,7 +35,7 @@ export interface NoteRecord {
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
 
-/** Active faults, keyed by scenario ids. Lists only deviations from the scenario's baseline. */
+/** The faults that are active now, by link and host id. */
 export interface Faults {
   /** Directed host pairs whose messages are dropped (`blocked`) or queued (`held`) on arrival. */
   readonly blocked: readonly (readonly [from: string, to: string])[];
@@ -62,9 +59,8 @@ export interface MessageFaults {
 export interface FibreFault {
   /** Probability that a message entering the link is lost, excluding storm losses. */
   readonly loss: number;
-  /** Extra one-way latency, in microseconds. */
+  /** Extra one-way latency. */
   readonly extra: Micros;
-  /** End time of the link's storm, or null if there is none. */
   readonly stormUntil: Micros | null;
 }
 
@@ -78,11 +74,11 @@ export interface HostFault {
   readonly diskExtra: Micros;
 }
 
-/** Where requests wait or are turned away before a replica processes them. */
+/** The state of the queues in which requests wait, or are refused, before a replica processes them. */
 export interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
-  /** The waiting room (admission queue): requests admitted per second (0 = unlimited), its length and its clients. */
+  /** Requests per second that the admission queue lets through; 0 means unlimited. `waiting` is its length. */
   readonly rate: number;
   readonly waiting: number;
   readonly waitingClients: readonly ClientId[];
@@ -103,15 +99,9 @@ export interface Simulation {
   runUntil(t: Micros): void;
   /** Time of the next event or scripted intervention, or Infinity if there is none. */
   nextAt(): Micros;
-  /**
-   * Schedules an intervention with `at` > now. Returns the reason if it is rejected (for example, as a no-op),
-   * otherwise null.
-   */
+  /** Schedules an intervention for a future time. Returns null, or the reason for rejecting it. */
   intervene(intervention: Intervention): InterventionRefusal | null;
-  /**
-   * Schedules a recorded intervention as if it had been in the Run from the start. Skips the no-op check, because
-   * it may have no effect in another mode. Throws if `at` is in the past or an id is unknown.
-   */
+  /** Schedules a recorded intervention, even if it has no effect in this mode. Throws if it is past or invalid. */
   replay(intervention: Intervention): void;
   clone(): Simulation;
   traceHash(): string;
@@ -132,10 +122,7 @@ export interface Simulation {
   readonly policyChanges: readonly PolicyChange[];
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
-  /**
-   * `part` restricts the metrics to some keys of one service. Messages, samples and convergence always cover the
-   * whole run.
-   */
+  /** The run's metrics. `part` restricts them to some keys, except for messages, samples and convergence. */
   measures(part?: KeySubset): PartMeasures;
   session(client: ClientId): SessionStatus;
 
@@ -148,10 +135,7 @@ export interface Simulation {
   show(service: string, key: Key, content: Content): DisplayValue | null;
   /** For a mergeable key: true if merging `other` into `content` would change the visible value. */
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
-  /**
-   * For each replica, whether it would serve a read now and with what staleness bound; null if it would not.
-   * Indexed by run-wide replica index, across all services.
-   */
+  /** By run-wide replica index: the staleness bound with which it would serve a read now; null if it would refuse. */
   looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** The newest value that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;
@@ -159,17 +143,11 @@ export interface Simulation {
   readonly whole: boolean;
   mode(service: string): Mode;
   keepers(service: string, key: Key): readonly string[];
-  /**
-   * The groups of hosts from each of which a decision on `key` needs a majority, as known to the hosts in `among`.
-   * Under Dynamo, the key's replicas.
-   */
+  /** The voter groups for `key`, as known to the hosts in `among`. A decision needs a majority of each group. */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
-  /**
-   * Which operations each host in `joined` could serve if that group were cut off from the rest. Null under Raft (see
-   * `deciders`).
-   */
+  /** Whether each host in `joined` could read and write if that group were cut off. Null under Raft. */
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
-  /** The replica's state for the inspector, or undefined while the replica is down. */
+  /** The replica's internal state for display, or undefined while it is down. */
   inside(slot: number): ReplicaInspection | undefined;
   /** The blocks of a service's running replicas, by host. Empty unless it runs a blockchain protocol. */
   blocks(service: string): ReadonlyMap<string, ReplicaBlocks>;
@@ -180,7 +158,7 @@ export interface Simulation {
   readonly congestion: Congestion;
   /** The operation id of this request's first attempt; undefined if the request was never retried. */
   firstTry(id: OperationId): OperationId | undefined;
-  /** Position of each link's cut in per mille, or -1 if intact. Indexed like scenario.fibres. */
+  /** By link: the position of its cut, in thousandths of its length, or -1 if it is intact. */
   readonly cuts: readonly number[];
   /** Active faults other than link cuts and crashes. */
   readonly faults: Faults;

@@ -30,7 +30,7 @@ export function settingsOfStrategy(
       });
 }
 
-/** A move names a host of its client's service. It lapses if settings give the client a service without that host. */
+/** Removes scripted `move`s whose target host is not in the service that settings have assigned to the client. */
 export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
@@ -38,7 +38,7 @@ export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
     const hosts = valueAt(draft, `services.${String(is)}.hosts`);
     return was !== is && Array.isArray(hosts) && !hosts.includes(entry.host);
   };
-  // The draft has not been validated yet.
+  // `draft` is not validated yet, so its timeline may not be an array.
   if (Array.isArray(draft.timeline))
     draft.timeline = draft.timeline.filter((one) => !isStranded(one));
 }
@@ -52,20 +52,14 @@ function withoutStrategies(scenario: Scenario): Scenario {
   return { ...rest, ...(remaining && { invariants: remaining }) };
 }
 
-/**
- * Reports the first strategy setting that makes the scenario invalid, so that the author sees the error rather
- * than a user who selects the strategy later.
- */
+/** Reports the first strategy setting that would make the scenario invalid, before any user selects it. */
 export function checkStrategies(
   scenario: Scenario,
   validate: (scenario: unknown) => Parsed<unknown>,
 ): ValidationFailure | null {
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
-    /**
-     * Validates the scenario with the first `count` settings applied. The result's `in` says whether the setting's
-     * path or its value is at fault.
-     */
+    /** Validates the scenario with the first `count` settings applied. `in` blames the setting's path or its value. */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
       const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
       for (const { path, value } of settings.slice(0, count)) {

@@ -1,7 +1,4 @@
-/**
- * A scenario with all ids resolved to indexes, as the kernel, clients and metrics need it. Assumes a validated
- * scenario (schema.ts, references.ts).
- */
+/** Resolves a validated scenario's ids to indexes, for the kernel, clients and metrics. */
 import type { Kind } from '../datatypes/record.ts';
 import { KeyedRandom, purpose } from '../kernel/random.ts';
 import { isClientLeg } from '../kernel/envelopes.ts';
@@ -125,8 +122,7 @@ function networkOf(
     from: siteIndex(path.from),
     to: siteIndex(path.to),
   }));
-  // Simplification: sizes come from the run's first protocol, so after a mode switch the new protocol's messages count
-  // only as a header.
+  // Simplification: sizes come from the initial protocol, so after a mode switch messages count only as a header.
   const bytes = (transit: Transit): number =>
     isClientLeg(transit)
       ? CLIENT_BYTES

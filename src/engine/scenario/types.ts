@@ -14,13 +14,10 @@ import type { KeySettings } from './key-schema.ts';
 
 export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 
-/** Bumped when a golden trace or the outcome of an older run changes. See revisions.ts. */
+/** Incremented whenever an engine change alters the outcome of an existing run. See revisions.ts. */
 export const ENGINE_REVISION = 5;
 
-/**
- * The kinds of message that can each have their own latency. `copy-reply` is the acknowledgement of a replicated write;
- * its latency defaults to that of `answer`.
- */
+/** The kinds of message that can have their own latency. `copy-reply` (a replication ack) defaults to `answer`'s. */
 export type LatencyClass =
   | MessageClass
   | 'vote-reply'
@@ -29,10 +26,7 @@ export type LatencyClass =
   | 'copy-reply';
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
-/**
- * Latency from site `from` to site `to`, overriding the sum over the route's links. Scaled up in proportion when
- * the route is longer than the shortest one.
- */
+/** End-to-end latency between two sites, overriding their links'. Scaled up if a cut forces a longer route. */
 export interface PathLatency {
   from: string;
   to: string;
@@ -44,7 +38,7 @@ export interface Site {
   id: string;
   lon: number;
   lat: number;
-  /** Datacentre for LOCAL levels; sites without one share the default. */
+  /** The data centre, for consistency levels such as LOCAL_QUORUM. Sites without one share a default. */
   region?: string;
 }
 
@@ -62,8 +56,8 @@ export interface Fibre {
   /** Probability (0..1) that a message entering the link is lost. See `Scenario.transport`. */
   loss?: number;
   /**
-   * Probability (0..1) that a message between hosts, starting on this link, arrives twice. Forwarded requests and their
-   * replies are exempt, so a request reported as failed never takes effect.
+   * Probability (0..1) that a message between hosts is duplicated if this is its first link. Forwarded requests and
+   * their replies are exempt.
    */
   duplication?: number;
   /** Bandwidth in bytes per second in each direction. Undefined means unlimited. */
@@ -75,7 +69,7 @@ export interface Fibre {
 export interface Host {
   id: string;
   site: string;
-  /** Latency of one journal sync (group commit). Undefined means 0: effects are released at once. */
+  /** Latency of one disk sync (group commit). Default 0. */
   disk?: LatencySpec;
   /** Clock offset in microseconds. Affects the timestamps that coordinators assign. */
   clockOffset?: Micros;
@@ -83,9 +77,9 @@ export interface Host {
   clockDrift?: number;
   /** Processing time per input on this host. Overrides each service's `serviceMicros`. */
   serviceMicros?: Micros;
-  /** Maximum number of queued inputs; further ones are rejected with `overload`. Default 32. */
+  /** Maximum length of the host's input queue; further inputs are rejected with `overload`. Default 32. */
   queue?: number;
-  /** With `requests`, `queue` counts and rejects only client requests, never replication. Default `inputs`. */
+  /** What the `queue` limit applies to: all `inputs` (default), or only client `requests`. */
   queueCounts?: 'inputs' | 'requests';
 }
 
@@ -98,11 +92,10 @@ export interface ServiceSettings extends ProtocolSettings {
   hosts: string[];
   /** Processing time per input at each host. Undefined means 0, so inputs never queue. */
   serviceMicros?: Micros;
-  /** Initial data per key. */
   initial: Record<Key, number>;
   /** Data types of keys that are not wallets, by key name or key prefix. */
   keys?: Record<Key, KeySettings>;
-  /** How clients poll the status of a pending payment. Undefined means that they check only when the user asks. */
+  /** How clients poll a pending payment's status. If absent, they check only when the user asks. */
   checks?: Checks;
   /** How the service's clients retry after a refusal or timeout. Each attempt has its own deadline. */
   retry?: RetryPolicy;
@@ -116,10 +109,7 @@ export interface ServiceSettings extends ProtocolSettings {
 
 /** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
 export interface Checks {
-  /**
-   * Delay from when a payment becomes pending to the first poll. `pause` is the delay from the first poll to the
-   * second.
-   */
+  /** Delay until the first poll of a pending payment. `pause` is the delay from the first poll to the second. */
   first: Micros;
   pause: Micros;
   /** Backoff factor applied to each further pause. */
@@ -128,10 +118,9 @@ export interface Checks {
   most: number;
 }
 
-/** A client: either a named person driven by the user or a script, or a background client with a workload. */
+/** A client, driven either by the user or a script, or by a generated `workload`. */
 export interface ClientSettings {
   id: string;
-  /** The client's site id. `lon` and `lat` optionally give the client its own coordinates. */
   site: string;
   lon?: number;
   lat?: number;
@@ -140,18 +129,15 @@ export interface ClientSettings {
   host: string;
   /** One-way latency between the client and its host's site. */
   access: LatencySpec;
-  /** Deadline of one operation. */
+  /** How long the client waits for a reply. */
   deadline: Micros;
-  /** True if the client's on-screen phone offers only reads, as for someone viewing a station's display board. */
+  /** If true, the UI offers only reads for this client. */
   onlyReads?: boolean;
   /** If true, this client's reads go to the leader even if the service normally reads locally. */
   linearizableReads?: boolean;
-  /** How often to retry a failed operation before the deadline; 0 = never. */
+  /** How many times to retry a failed operation before the deadline. */
   retries?: number;
-  /**
-   * Timeout after which an unanswered request is resent, up to `retries` times; receivers must deduplicate it.
-   * Undefined means only rejected requests are retried.
-   */
+  /** Timeout after which an unanswered request is resent. If absent, only rejected requests are retried. */
   retryAfter?: Micros;
   /** The wallet key of a named, user-driven client. */
   key?: Key;
@@ -166,7 +152,7 @@ export interface Follows {
   after: Micros;
 }
 
-/** Open-loop workload: the time, kind and key of operation i are drawn from (client, i). */
+/** Open-loop workload: requests are sent on a random schedule, regardless of replies. */
 export interface Workload {
   kind: 'open-loop';
   gapMin: Micros;
@@ -196,21 +182,14 @@ export interface Workload {
   rush?: { start: Micros; end: Micros; times: number };
 }
 
-/**
- * Background clients with their own wallets, separate from those of the named clients. crowd.ts expands them into
- * clients `crowd-1`... and keys `family-1`... Enable with `--set crowd.size=200`.
- */
+/** Generated background clients (`crowd-1`, …) with their own wallets (`family-1`, …). See crowd.ts. */
 export interface Crowd {
-  /** Number of background clients; 0 means none. */
   size: number;
-  /**
-   * If true, background clients get the lowest client indexes. Random draws depend on the index, so adding another
-   * client then leaves their requests unchanged.
-   */
+  /** If true, background clients are numbered first, so that adding another client does not change their random draws. */
   first?: boolean;
   /** The service that the background clients use. Defaults to the scenario's first. */
   service?: string;
-  /** Sites and coordinators, assigned round-robin. Defaults to the hosts of the service. */
+  /** The sites and coordinator hosts to spread clients over, round-robin. Defaults to the service's hosts. */
   at?: { site: string; host: string }[];
   /** Number of wallets. Defaults to one for every two clients. */
   keys?: number;
@@ -230,14 +209,11 @@ export interface Crowd {
   payMax: number;
 }
 
-/**
- * A predefined partition. `groups` gives each side a name (an i18n key) and its host ids. An unnamed side is
- * labelled with its sites.
- */
+/** A predefined partition. `groups` lists each side's hosts and its name (a translation key). */
 export interface NamedCut {
   id: string;
   fibres: string[];
-  /** Where the cut is drawn on each link, in per mille from end a. Default 500. */
+  /** Where the cut is drawn on each link, in thousandths of its length from end `a`. Default 500. */
   where?: number[];
   /** If true, links stay intact and messages from the first group's hosts to all others are dropped. */
   oneWay?: boolean;
@@ -249,10 +225,7 @@ export interface Scenario {
   name: string;
   duration: Micros;
   detectionDelay: Micros;
-  /**
-   * How link loss is handled. `tcp` (default): the message is retransmitted and blocks later ones on its
-   * connection. `datagram`: the message is gone.
-   */
+  /** Link loss: `tcp` (default) retransmits the message, delaying later ones; `datagram` drops it for good. */
   transport?: 'tcp' | 'datagram';
   sites: Site[];
   fibres: Fibre[];
@@ -273,15 +246,9 @@ export interface Scenario {
   invariants?: ScenarioInvariant[];
   /** Named sets of settings, selected by a run's `strategy` setting and applied before its mode. */
   strategies?: Record<string, Setting[]>;
-  /**
-   * The service and key that the UI displays. Defaults to those of the first user-driven client, else to the first
-   * key.
-   */
+  /** The service and key that the UI displays. Defaults to the first user-driven client's, else the first key. */
   shown?: ScenarioFocus;
-  /**
-   * The case study (demos, metrics and text) for this scenario: a built-in one's name, an inline definition, or `{
-   * variantOf }` to use another scenario's. Removed on resolving.
-   */
+  /** This scenario's case study (demos, metrics and text): a built-in name, an inline definition, or `{ variantOf }`. */
   system?: string | Record<string, unknown>;
 }
 
@@ -304,11 +271,11 @@ export interface ScenarioInvariant {
 }
 
 /**
- * An external action on a run, versioned with the share link format. `at` must be > 0. Within a microsecond,
- * interventions run before other events, in list order, scenario timeline first.
+ * A fault, repair or request applied to a run at time `at` > 0. Interventions precede other events at the same time,
+ * and run in list order, scripted ones first.
  */
 export type Intervention =
-  /** `where` is the position of the cut on each link, in per mille from end a. Default 500. */
+  /** `where` is the cut's position on each link, in thousandths of its length from end `a`. Default 500. */
   | { kind: 'cut'; at: Micros; fibres: string[]; where?: number[] }
   | { kind: 'heal'; at: Micros; fibres: string[] }
   | { kind: 'crash'; at: Micros; host: string }
@@ -324,9 +291,8 @@ export type Intervention =
       pairs: [from: string, to: string][];
     }
   /**
-   * A paused host keeps its state but handles no input or timers. Up to 4,096 messages queue (the rest are
-   * dropped); they and expired timers are handled in order on `resume`. Disk syncs continue, but their effects
-   * wait for `resume`.
+   * A paused host keeps its state but handles nothing. Its timers, finished disk syncs and up to 4,096 messages wait
+   * until `resume`.
    */
   | { kind: 'pause' | 'resume'; at: Micros; host: string }
   /** Sets the host's clock, used for timestamps, to true time plus `offset` microseconds. */
@@ -339,15 +305,9 @@ export type Intervention =
   | { kind: 'set'; at: Micros; path: string; value: number }
   /** The links get 3 times the latency and 5% more loss. They also flap, losing messages while down. */
   | { kind: 'storm'; at: Micros; fibres: string[]; duration: Micros }
-  /**
-   * Moves a client to the host's site (or back home, for its original host) and makes that host its coordinator.
-   * The client keeps its access latency and session.
-   */
+  /** Moves a client to `host`, which becomes its coordinator. The client keeps its access latency and session. */
   | { kind: 'move'; at: Micros; client: string; host: string }
-  /**
-   * Requests a Raft membership change to exactly these voters. Every replica that is up and not paused gets the
-   * request, and the leader carries it out (`raft.membership`). Dynamo ignores it.
-   */
+  /** Asks the Raft leader to change the voters to exactly `hosts`. Dynamo ignores it. */
   | { kind: 'members'; at: Micros; service: string; hosts: string[] }
   /**
    * Forced failover: after `delay`, `host` becomes leader of `hosts` (default: only itself) with its current log.
@@ -372,14 +332,13 @@ export type Intervention =
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
   /**
-   * Lets the user play the host: the client's next request is rejected or, if `tells` is set, its next read returns
-   * that value.
+   * Lets the user fake a reply: the client's next request is rejected or, with `tells`, its next read returns that
+   * value.
    */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
-   * Acts on one message. `drop` loses it with no retransmission. `double` sends it again. `hold` keeps it at its
-   * receiver until `release` or for `duration`. If an operation's message is not in flight yet, the action applies
-   * once it is sent, provided the client is still waiting.
+   * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message is not in
+   * flight yet, the action applies when it is sent, provided its client is still waiting.
    */
   | {
       kind: 'message';
@@ -390,18 +349,12 @@ export type Intervention =
       duration?: Micros;
     };
 
-/**
- * `id` lets settings move the entry (`timeline.ID.at`) or disable it (`timeline.ID.off`). `by` names the person or
- * party that decided on it.
- */
+/** A scripted intervention. Settings can move or disable it by `id`. `by` names who takes the action in the story. */
 export type TimelineEntry = Intervention & { id?: string; by?: string; off?: boolean };
 
 export type MessageAction = 'drop' | 'double' | 'hold' | 'release';
 
-/**
- * Identifies a message by its purpose, such as "the reply to this client's third operation". Unlike a message id, this
- * still finds the message when the run is replayed in another mode.
- */
+/** Identifies a message by its purpose instead of its id, so that a replay in another mode still finds it. */
 export interface MessageName {
   class: MessageClass;
   /** Sending and receiving host. Undefined means a request or reply between a client and its host. */
@@ -420,7 +373,6 @@ export type ClientRequest =
   | { kind: 'change'; key: Key; change: Change | Replacement };
 
 export interface Run {
-  /** A built-in scenario's name, or a whole scenario. */
   scenario: string | Scenario;
   /** Applied to every switchable service. Undefined keeps the scenario's own modes. */
   mode?: Mode;

@@ -3,10 +3,7 @@ import type { Micros } from '../model.ts';
 import { delayRangeOf } from './model-card.ts';
 import type { LatencySpec } from './types.ts';
 
-/**
- * Number of latency samples, taken by passing evenly spaced values in place of random ones. The results must be sorted,
- * as a mixture distribution is not monotonic.
- */
+/** Number of evenly spaced samples from which a latency distribution's percentiles are estimated. */
 const DRAWS = 2000;
 
 export interface TypicalLatency {

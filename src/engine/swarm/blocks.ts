@@ -1,4 +1,4 @@
-/** Random test runs for the blockchain protocols, and the chain check that they share. */
+/** Randomized test runs for the blockchain protocols, and a reference model to check their chains. */
 import { SECOND } from '../model.ts';
 import type { Key, Micros, OperationId } from '../model.ts';
 import type { LedgerBlock } from '../protocol/blocks.ts';
@@ -7,13 +7,10 @@ import type { Dice } from './dice.ts';
 
 /** Initial balance, low enough that many payments compete for the last rupees. */
 const BALANCE = 40;
-/** Long enough for several rounds with a Byzantine proposer, or far more blocks than a payment needs. */
+/** Client deadline: enough for several Tendermint rounds with a Byzantine proposer, or many mined blocks. */
 const PATIENCE = 8 * SECOND;
 
-/**
- * Converts a random run to a blockchain protocol, with fewer requests since each costs a block. After recovery, each
- * client sends one more request, with time to get a reply.
- */
+/** Converts a random run to a blockchain protocol, with fewer requests, plus one per client after recovery. */
 export function withBlocks(
   scenario: Scenario,
   own: Partial<ServiceSettings>,
@@ -24,7 +21,7 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // One client deposits money, so that a declined payment, if a bug applies it again, can succeed and be detected.
+    // One client deposits money, so that a declined payment succeeds, and is detected, if a bug reapplies it.
     const workload = {
       ...drawn,
       keys,
@@ -49,10 +46,7 @@ export function withBlocks(
   return dice.chance(50) ? withLosses(drawn, dice.between(5, 30) / 100) : drawn;
 }
 
-/**
- * Makes every link lose `share` of its messages until faults are repaired. A block takes milliseconds, so other faults
- * rarely start between its votes.
- */
+/** Makes every link lose `share` of its messages. Other faults rarely strike in the milliseconds between votes. */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(
     ({ id }) => ({ kind: 'set', at: 1, path: `fibres.${id}.loss`, value: share }) as const,
@@ -60,10 +54,7 @@ function withLosses(scenario: Scenario, share: number): Scenario {
   return { ...scenario, transport: 'datagram', timeline: [...losses, ...scenario.timeline] };
 }
 
-/**
- * Reference model: the balances after a chain, computed without the state machine. A payment above the balance is
- * declined and counted in `overspent`. Null if a request appears twice.
- */
+/** Reference model: the balances after a chain. `overspent` counts declined payments. Null if a request repeats. */
 export function replayChain(chain: readonly LedgerBlock[], initial: Readonly<Record<Key, number>>) {
   const balances = new Map(Object.entries(initial));
   const seen = new Set<OperationId>();

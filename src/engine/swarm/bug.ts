@@ -1,7 +1,4 @@
-/**
- * An injected protocol bug, with the property it violates and the constraints on random runs (`Profile`) that
- * expose it.
- */
+/** An injected protocol bug, the property it violates, and the kind of random run that exposes it. */
 import type { DynamoBug } from '../protocol/dynamo/types.ts';
 import type { LedgerBug, RaftBug } from '../protocol/raft/bugs.ts';
 import type { TendermintBug } from '../protocol/tendermint/state.ts';
@@ -15,10 +12,7 @@ export interface Bug {
   readonly promise: string;
   /** The mergeable data type that the bug needs, if any. */
   readonly kind?: KeySettings['kind'];
-  /**
-   * Constraints on the random runs that look for this bug. Never a seed or a fault schedule, so that random testing has
-   * to find the bug itself.
-   */
+  /** Constraints on the random runs that look for this bug. They never fix the seed or the fault schedule. */
   readonly profile: Profile;
 }
 

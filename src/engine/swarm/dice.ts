@@ -1,7 +1,4 @@
-/**
- * Seeded PRNG for generating runs, with independent streams per seed. Randomness within a run comes from the
- * kernel instead.
- */
+/** Seeded PRNG for generating random test runs. A running simulation uses the kernel's instead. */
 import { mix32 } from '../causality/hash.ts';
 
 const GOLDEN = 0x9e3779b9;
@@ -14,7 +11,6 @@ export class Dice {
     this.state = mix32((seed >>> 0) ^ mix32(Math.floor(seed / 2 ** 32) + GOLDEN + stream));
   }
 
-  /** A random integer in [0, limit). */
   below(limit: number): number {
     this.state = mix32(this.state + GOLDEN);
     return Math.floor((this.state / 2 ** 32) * limit);

@@ -1,7 +1,6 @@
 /**
- * Generates a random, self-contained run: sites on a ring with chords, a randomly configured service, clients and
- * a fault timeline. All faults are then repaired, with time left to tell slow recovery from none. The run is plain
- * data, so it can be shared as a link and replayed.
+ * Generates a random test run: topology, service, clients and faults. All faults are repaired well before the end, so
+ * that slow recovery can be told from none.
  */
 import { SECOND } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
@@ -73,10 +72,7 @@ function drawSites(size: number): Site[] {
   });
 }
 
-/**
- * Draws a link latency small enough that a round trip over three links is shorter than the minimum election
- * timeout.
- */
+/** Draws a link latency so low that a round trip over three links is shorter than any election timeout. */
 function drawLatency(dice: Dice): LatencySpec {
   const min = dice.between(1, 10) * MS;
   if (dice.chance(25)) return { kind: 'exponential', min, mean: 2 * MS };
@@ -112,8 +108,7 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Add clock drift only under Raft, to test leases. Under Dynamo it would just disable the checks that assume accurate
-  // clocks.
+  // Add clock drift only under Raft, to test leases. Under Dynamo it would only disable some checks.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -125,7 +120,7 @@ function drawHosts(
   }));
 }
 
-/** Draws optional Dynamo and client behaviours. Under Raft, clients get none unless the profile sets them. */
+/** Draws optional Dynamo and client behaviours. Raft runs get only those that the profile sets. */
 function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
   const dynamo = !isLogged(mode);
   const asksAgain = retryAfter ?? (dynamo && dice.chance(30) ? dice.between(50, 200) * MS : 0);
@@ -138,7 +133,7 @@ function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
       ...(dice.chance(20) && { readFanout: 'all' }),
       ...(dice.chance(20) && { speculativeRetry: dice.between(10, 100) * MS }),
     } satisfies DynamoScenarioSettings,
-    /** Replicate every key on every host, as clients that stick to one replica require. */
+    /** If true, every host stores every key, so that each client can be served by its own replica. */
     everywhere: dice.chance(50),
   };
 }
@@ -150,8 +145,7 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The gap between requests, which also sets the deadline. Long enough for any reply in a healthy system: a
-  // forward, two round trips and slow disks.
+  // The request interval, which also sets the deadline: long enough for any reply in a healthy system.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -292,7 +286,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   const changes = isLogged(mode)
     ? drawMembershipChanges(more, ids.hosts, pace, REPAIRED_AT, profile.rolling)
     : [];
-  // Mode switches use a separate random stream. Most seeds get none.
+  // A separate random stream for mode switches, which over half of the runs do not get.
   const rare = new Dice(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
   const switches = drawModeSwitches(rare, mode, agreesOnBlocks(mode) ? 0 : times, REPAIRED_AT);
@@ -317,8 +311,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     ],
   };
   const clientIds = scenario.clients.map(({ id }) => id);
-  // Faults on single messages. All are scheduled before the first request; each takes effect when its target
-  // message is sent.
+  // Faults on individual messages. Each takes effect when its target message is sent.
   const touches = drawMessageFaults(
     new Dice(seed, 6),
     ids.hosts,

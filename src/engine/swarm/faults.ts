@@ -146,11 +146,11 @@ export function drawModeSwitches(
 
 /** Number of operations that even the slowest client completes before the faults are repaired. */
 const OPERATIONS = 22;
-/** Classes of replica-to-replica messages. `OF_CLIENTS` covers client and forwarded requests. */
+/** The classes of messages between replicas. `OF_CLIENTS` lists those of client and forwarded requests. */
 const BETWEEN: readonly MessageName['class'][] = ['request', 'copy', 'answer', 'repair', 'vote'];
 const OF_CLIENTS: readonly MessageName['class'][] = ['request', 'answer'];
 
-/** Draws `times` faults on individual messages, each applied when its target is sent. Holds expire by themselves. */
+/** Draws `times` faults that drop, duplicate or temporarily hold individual messages. */
 export function drawMessageFaults(
   dice: Dice,
   hosts: readonly string[],
@@ -174,7 +174,7 @@ export function drawMessageFaults(
 
 const ITEMS = ['diyas', 'lamps', 'sweets', 'rangoli', 'flowers'];
 
-/** About two edits per second: set adds and removes, and text edits. */
+/** Draws random edits to the set and text CRDTs, about two per second. */
 export function drawCrdtEdits(
   dice: Dice,
   clients: readonly string[],
@@ -186,7 +186,7 @@ export function drawCrdtEdits(
     const place = dice.below(20);
     const [key, name, fields] = dice.oneOf([
       ['green', 'add', { item }],
-      // Each item added here is unique, so it is never removed.
+      // Add a unique item, which no random `remove` can target.
       ['green', 'add', { item: `${item} ${acts.length}` }],
       ['green', 'remove', { item }],
       ['blue', 'write', { text: item }],

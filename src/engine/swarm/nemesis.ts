@@ -1,7 +1,6 @@
 /**
- * Partitions timed by the run's elections, as Jepsen's nemesis targets primaries. Some bugs need a partition in
- * the few milliseconds between an election and the leader's first entry, which random timing rarely hits. The
- * sides are still random, and the result is an ordinary timeline.
+ * Schedules random partitions right after elections, like Jepsen's nemesis. Some bugs need a partition before a new
+ * leader's first entry, which random timing rarely hits.
  */
 import type { Observer } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
@@ -31,10 +30,7 @@ function partition(dice: Dice, hosts: readonly string[], at: Micros): Interventi
   return pairs.length === 0 ? [healed] : [healed, { kind: 'block', at, pairs }];
 }
 
-/**
- * Returns the run's timeline plus a partition right after each election, or after `patience` without an election,
- * until `end`.
- */
+/** Adds a partition to the timeline after each election, or after `patience` without one, until `end`. */
 export function withNemesis(
   run: Run & { readonly scenario: Scenario },
   dice: Dice,

@@ -1,7 +1,4 @@
-/**
- * Constraints on a randomly generated run. They fix the settings relevant to a property or bug, never the timing
- * of faults.
- */
+/** Constraints on a randomly generated test run. They fix some settings, but never the timing of faults. */
 import type { Micros } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import { MODES } from '../protocol/modes.ts';
@@ -66,7 +63,7 @@ export interface Profile {
   readonly downtime: Micros | null;
   /** Number of sites, each with one replica; null = random. */
   readonly places: number | null;
-  /** If true, clients stop when the faults are repaired, so that new writes cannot mask missed ones; null = random. */
+  /** If true, clients stop when faults are repaired, so new writes cannot mask missed ones; null = random. */
   readonly stops: boolean | null;
   /** Microseconds before the first fault. `pace` is the mean gap between faults; null = random. */
   readonly calm: Micros;

@@ -17,7 +17,7 @@ export const SWARM_PROPERTIES: readonly SwarmProperty[] = [
   ...TENDERMINT_PROPERTIES,
 ];
 
-/** The properties that must hold in this scenario, judging only by its configuration. */
+/** The correctness properties that this scenario's configuration guarantees. */
 export function applicableProperties(scenario: Scenario): {
   promises: readonly SwarmProperty[];
   knobs: SwarmConditions;

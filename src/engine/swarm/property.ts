@@ -25,7 +25,7 @@ export interface SwarmProperty {
   readonly kind: 'safety' | 'liveness';
   readonly given: (knobs: SwarmConditions) => boolean;
   readonly kept: (seen: SwarmObservation, knobs: SwarmConditions) => boolean;
-  /** Set if the property is for mergeable data, where register properties do not apply. */
+  /** Set if the property applies to runs with CRDTs instead of registers. */
   readonly merging?: true;
   /** Set if the property is for payments that span several services. */
   readonly paying?: true;
@@ -35,7 +35,7 @@ export interface SwarmProperty {
 
 type Checks = Omit<SwarmProperty, 'name' | 'protocol' | 'kind'>;
 
-/** The builders of one protocol's safety and liveness properties. */
+/** Returns functions that define safety and liveness properties for `protocol`. */
 export function propertiesFor(protocol: string) {
   const builder =
     (kind: SwarmProperty['kind']) =>

@@ -20,10 +20,7 @@ export interface SwarmFailure {
   readonly run: SwarmRun;
 }
 
-/**
- * The first property that the run violates (safety before liveness), or null. `only` checks a single property;
- * `until` stops the run early.
- */
+/** The first property that the run violates (safety before liveness), or null. `only` selects one to check. */
 export function firstViolatedProperty(
   run: SwarmRun,
   only?: string,
@@ -60,7 +57,7 @@ export interface SwarmViolation {
   readonly evidence: RaftEvidence | null;
 }
 
-/** Finds when the property was first violated, to within 20 ms. Liveness violations are dated `RECOVERED_AT`. */
+/** Finds when the property was first violated, to within 20 ms. For liveness, returns `RECOVERED_AT`. */
 export function locateViolation({ run, promise, kind }: SwarmFailure): SwarmViolation {
   const { promises, knobs } = applicableProperties(run.scenario);
   const asked = promises.find(({ name }) => name === promise);
@@ -81,10 +78,7 @@ export function trySeed(seed: number, profile: Profile, only?: string): SwarmFai
 
 const TRIES = 200;
 
-/**
- * Minimizes the fault timeline: removes halves, then smaller parts, while the same property is still violated no
- * later than before. Keeps the final repair.
- */
+/** Shrinks a failing run by removing ever smaller groups of faults, as long as it still fails no later than before. */
 export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   const { promise, run, kind } = failure;
   const { at: brokenAt } = locateViolation(failure);

@@ -9,11 +9,11 @@ export interface Borne {
   readonly within: number;
 }
 
-/** Fraction of runs that may lie outside a claimed range. A claim of an exact value must hold in every run. */
+/** Fraction of runs that may fall outside an expected range. An exact expected value must hold in every run. */
 const OUTSIDE = 0.03;
 const MANY = 100;
 
-/** Checks a case study's claim against the measured `values`, one per run. `values` must not be empty. */
+/** Checks an expected result against the measured `values`, one per run. `values` must not be empty. */
 export function borneOut(claim: Pick<Claim, 'range' | 'mean'>, values: readonly number[]): Borne {
   const [least, most] = claim.range;
   const [low, high] = (values.length >= MANY && claim.mean) || claim.range;

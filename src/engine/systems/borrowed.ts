@@ -1,7 +1,4 @@
-/**
- * Older copies of built-in scenarios have no `system` field naming their case study. This module finds the most similar
- * built-in case study and reuses its parts.
- */
+/** For an old saved scenario with no `system` field, finds the most similar built-in case study and reuses its parts. */
 import { MODES } from '../protocol/modes.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
@@ -16,7 +13,7 @@ const keyGroupsOf = (service: ServiceSettings | undefined): string =>
     .toSorted()
     .join();
 
-/** True if both scenarios have a service with the same id and the same key groups. */
+/** True if both scenarios have a service with the same id and the same `keys` prefixes. */
 const shareService = (a: Scenario, b: Scenario): boolean =>
   Object.entries(a.services).some(
     ([id, service]) => service.keys && keyGroupsOf(service) === keyGroupsOf(b.services[id]),
@@ -28,7 +25,7 @@ function distance(a: Scenario, b: Scenario): number {
   return 2 * new Set(ids).size - ids.length;
 }
 
-/** Returns the scenario with those strategies of the case study `known` that work in it added to its own. */
+/** Adds to the scenario each strategy of the case study `known` that is valid in it. */
 function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   const plain = runOf({ ...known, scenario }, {}, 1);
   const fitting = Object.entries(known.scenario.strategies ?? {}).filter(
@@ -37,10 +34,7 @@ function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   return { ...scenario, strategies: { ...Object.fromEntries(fitting), ...scenario.strategies } };
 }
 
-/**
- * Finds the built-in case study most similar to a scenario. `hasStory` is true if its demos apply too, because the
- * scenario has the same name and strategies.
- */
+/** Finds the built-in case study most similar to a scenario. `hasStory` is true if its demos apply too. */
 export function borrowedSystem(
   scenario: Scenario,
 ): (Carried & { readonly hasStory: boolean }) | undefined {
@@ -55,7 +49,7 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // Add a view for each service that the case study lacks, so that it is not hidden.
+  // Add a view for each of the scenario's services that the case study lacks, so that the user can see it.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

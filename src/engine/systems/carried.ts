@@ -1,7 +1,4 @@
-/**
- * Stores a case study (`SystemRecord`) inside its scenario's `system` field, so that links, files and the editor, which
- * handle only scenarios, can carry it too.
- */
+/** Embeds a case study in its scenario's `system` field, so that links, files and the editor preserve it. */
 import type { Problem } from '../validation/problem.ts';
 import { isFields } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
@@ -31,7 +28,7 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
 }
 
-/** The path of the item that contains a problem: a scripted demo, a metric, a sentence, or a whole field. */
+/** The path of the case study item (such as a demo or metric) that contains a validation problem. */
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
@@ -48,10 +45,7 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
   return Array.isArray(data) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
 }
 
-/**
- * Maximum passes that remove invalid items from a case study. Removing a metric can invalidate a sentence, and that in
- * turn a demo.
- */
+/** Maximum passes to remove a case study's invalid items, since removing one can invalidate others. */
 const ROUNDS = 8;
 
 export interface Carried {
@@ -62,10 +56,7 @@ export interface Carried {
   readonly reduced: readonly string[];
 }
 
-/**
- * If the scenario is a variant of another (`system.variantOf`), returns that other scenario; otherwise the scenario
- * itself.
- */
+/** Returns the base scenario if this one is a variant (`system.variantOf`), or else the scenario itself. */
 export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   const system = typeof scenario === 'string' ? undefined : scenario.system;
   const base = isFields(system) ? system['variantOf'] : undefined;
@@ -80,10 +71,7 @@ export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   return typeof base === 'string' ? base : base.system;
 }
 
-/**
- * The case study that a run's scenario belongs to. The scenario may have been edited or come from a link, so parts
- * of the case study that no longer fit it are dropped.
- */
+/** The case study of a run's scenario, without any parts that no longer fit the scenario after editing. */
 export const systemOf = (scenario: Run['scenario']): Carried | undefined =>
   readCarriedSystem(scenario).carried;
 
@@ -95,7 +83,7 @@ export interface CarriedSystemReport {
   readonly omitted: readonly string[];
 }
 
-/** Names a list's item by its id if it has one, because indexes shift as items are left out. */
+/** Names a case study item by its id if it has one, because indexes shift as items are dropped. */
 function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;
   const list = rest[field];

@@ -5,15 +5,12 @@ import type { Setting } from '../scenario/types.ts';
 /** The option in a case study's `choices` that selects the unmodified scenario, with no strategy. */
 export const DEFAULT_CHOICE = 'default';
 
-/** A setting with a few named values, which can be combined with any mode or strategy. */
+/** A UI control that picks one of a few named sets of settings. */
 export interface Slider {
   readonly id: string;
-  /** Set if the steps are increasing amounts of one quantity, to be shown as a range input. */
+  /** Set if the positions are increasing amounts of one quantity, to be shown as a range input. */
   readonly ordered?: true;
-  /**
-   * The slider's positions. One without settings leaves the scenario unchanged. A setting with the path `strategy`
-   * selects a strategy.
-   */
+  /** The slider's positions, each with the settings that it applies. */
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
 }
 
@@ -21,13 +18,13 @@ export interface ScoreboardRow {
   readonly reading: string;
   /** The row is marked as failed while this condition is false. */
   readonly must?: Condition;
-  /** Further metrics, shown under the list of operations behind this row's metric. */
+  /** Further metrics to show in this row's details. */
   readonly related?: readonly string[];
 }
 
-/** Controls that can be set for the whole case study, and overridden for one view (a displayed service and key). */
+/** UI controls of a case study. Each view (a displayed service and key) can override them. */
 interface ViewControls {
-  /** The options that the user can switch between: strategies, modes and `default`. Absent means the three modes. */
+  /** The strategies, modes or `default` that the user can switch between. If absent: CP, AP and Tunable. */
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
   /** At most four rows. */
@@ -43,18 +40,12 @@ export interface View extends ViewControls {
 
 export interface Controls extends ViewControls {
   readonly views?: readonly View[];
-  /**
-   * A table with strategies as rows and scenario variants as columns. Each cell shows the metrics named in `cell`,
-   * for that combination's run.
-   */
+  /** A comparison table with strategies as rows and scenario variants as columns. `cell` names the metrics shown. */
   readonly grid?: {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
-    /**
-     * Simulated time at which each cell is measured, and at which its run opens when clicked. Absent means the end
-     * of the run.
-     */
+    /** Simulated time at which each cell is measured, and at which clicking it opens the run. Default: the end. */
     readonly at?: Micros;
   };
 }

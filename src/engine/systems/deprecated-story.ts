@@ -1,4 +1,4 @@
-/** The format in which an earlier release exported scripted demos (`Try`) and a run's summary numbers. */
+/** The deprecated export format of scripted demos (`Try`) and of a run's summary numbers. */
 import type { Micros } from '../model.ts';
 import { evaluate } from '../reading/evaluate.ts';
 import type { Reading } from '../reading/types.ts';
@@ -14,12 +14,12 @@ import { TRAINS } from './trains/index.ts';
 import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
 
-/** An action that a user could take on the page. */
+/** A user action in a scripted demo. */
 export type ReleasedAction =
   | Untimed<Intervention>
   /** Repairs all faults. */
   | { readonly kind: 'repair' }
-  /** These replay the same interventions under another mode or strategy. */
+  /** `rule` and `strategy` replay the same interventions under another mode or strategy. */
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   /** Playback speed in simulated seconds per second, until the demo ends. */
@@ -30,13 +30,13 @@ export type ReleasedAction =
 interface Step {
   readonly after: Micros;
   readonly deed: ReleasedAction;
-  /** The next caption begins once this step has had its effect. */
+  /** If set, the demo's next caption appears after this step. */
   readonly turns?: true;
   /** In presenter view, time stops here until the next key press. */
   readonly holds?: true;
 }
 
-/** A demonstration that the user can follow or the page can play by itself. */
+/** A scripted demo, which the user can follow by hand or play automatically. */
 export interface Try {
   /** Identifies the demo's captions. */
   readonly id: string;
@@ -50,10 +50,7 @@ export interface Try {
   readonly from: Micros;
 }
 
-/**
- * Converts a scripted demo to the earlier release's format. Steps that change settings or compare did not exist there and are
- * left out.
- */
+/** Converts a scripted demo to the deprecated format, omitting the kinds of step that it lacks. */
 export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => ({
   id,
   from,

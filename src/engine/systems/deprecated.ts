@@ -21,7 +21,7 @@ export interface Claimed {
   readonly scenario: Scenario;
   readonly runs: Readonly<Record<string, Omit<Run, 'seed' | 'engineRevision'>>>;
   readonly claims: readonly Claim[];
-  /** Set if no claim needs `measures()`. */
+  /** Set if no claim needs `measures()`, so the run can skip collecting metrics. */
   readonly unmeasured?: true;
 }
 
@@ -31,7 +31,7 @@ export interface System extends Claimed {
   readonly picture: string;
 }
 
-/** The earlier release's run names where they differ from `variant-strategy`, keyed by case study and run. */
+/** Legacy run names that differ from `variant-strategy`, keyed by case study and run. */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'trains whole-wait': 'whole-cp',
   'trains whole-guess': 'whole-ap',
@@ -56,13 +56,13 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'paytm wallet-majority': 'majority',
 };
 
-/** What `systems --json` prints as a claim's `run`. */
+/** The name of a claim's run in the output of the CLI's `systems --json`. */
 export function runName({ scenario }: record.SystemRecord, setup: record.Setup): string {
   const name = [setup.variant, setup.strategy].filter(Boolean).join('-') || 'default';
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
 }
 
-/** The earlier release's `systems --json` had no `rupees` or `metres`, so report those as `count`. */
+/** The deprecated format has no `rupees` or `metres` units, so report those as `count`. */
 export const releasedUnit = ({ unit }: NamedReading): Claim['unit'] =>
   unit === 'rupees' || unit === 'metres' ? 'count' : unit;
 

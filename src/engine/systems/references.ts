@@ -51,7 +51,7 @@ function* unique(ids: readonly string[], pathOf: (index: number) => string): Fou
 
 const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
-/** The ids from `idsIn`, plus those of links and of the stages and calls of multi-step payments. */
+/** The ids found by `idsIn`, plus the ids of links, payment stages and payment calls. */
 function allIds(scenarios: readonly Scenario[]): Ids {
   const flows = scenarios
     .flatMap(({ services }) => Object.values(services))
@@ -312,8 +312,7 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // Clicking a grid cell opens its run on the page, which does not support `crashLeader`, so such variants
-    // cannot be columns.
+    // Exclude `crashLeader` variants: clicking a grid cell opens its run in the UI, which cannot play them.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
@@ -360,10 +359,7 @@ class Checker {
   }
 }
 
-/**
- * Returns the problems of the case study's scenario if it has any, else all other problems, one per field. The
- * record must already fit the schema.
- */
+/** Returns the scenario's problems if any, else all other problems. `system` must already fit the schema. */
 export function referenceProblems(
   system: SystemRecord,
   resolver: SetupResolver,

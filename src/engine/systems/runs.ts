@@ -46,10 +46,7 @@ export const runOf = (system: SystemRecord, setup: Setup, seed: number): Run => 
 
 const POLLS_MAX = 10_000;
 
-/**
- * Advances the run until the polled metric has the awaited value. Returns false if the run ends or `POLLS_MAX` is
- * reached first.
- */
+/** Runs until the polled metric equals `poll.equals`. Returns false at the run's end or after `POLLS_MAX` polls. */
 function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean {
   const end = Math.min(run.scenario.duration, run.now + POLLS_MAX * poll.every);
   while (evaluate(readings[poll.reading]!, run).value !== poll.equals) {
@@ -59,10 +56,7 @@ function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean
   return true;
 }
 
-/**
- * Crashes the service's leader once the condition `when` is met. Returns false if it never was, or the service had
- * no leader at that time.
- */
+/** Crashes the service's leader once `when` holds. Returns false if it never holds or there is no leader. */
 function crashLeader(
   system: SystemRecord,
   run: Simulation,
@@ -80,20 +74,14 @@ function crashLeader(
   return true;
 }
 
-/**
- * The time up to which one simulation can be shared between claims: until this claim first crashes a leader, polls a
- * metric or is measured.
- */
+/** The time until which claims can share one simulation: this claim's first crash, poll or measurement. */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
   const fault = variantOf(system, claim).crashLeader;
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
-/**
- * Measures a claim's metric, continuing from the simulation `begun` without modifying it. Returns NaN, which fails the
- * claim, if nothing could be measured.
- */
+/** Measures a claim's metric, continuing from `begun` without modifying it. Returns NaN if there is no value. */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;
@@ -110,7 +98,6 @@ export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): 
 const isSameSetup = (a: Setup, b: Setup): boolean =>
   a.variant === b.variant && a.strategy === b.strategy;
 
-/** Removes duplicate (variant, strategy) pairs, preserving order. */
 export const distinct = (setups: readonly Setup[]): Setup[] =>
   setups.filter((one, at) => setups.findIndex((other) => isSameSetup(one, other)) === at);
 

@@ -197,7 +197,7 @@ const track = fieldsOf<TrackSettings>({
 
 export const ownScenario = v.omit(scenarioSchema, ['system']);
 
-/** Field order is print order: the fields that authors edit most come first. */
+/** Fields are printed in this order, with the most often edited first. */
 export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   version: v.literal(1),
   scenario: ownScenario,
@@ -241,7 +241,7 @@ export function respelledSystem(data: unknown): unknown {
   return { ...shaped, scenario: respelledScenario(shaped['scenario']) };
 }
 
-/** Valibot skips these keys of a record without reporting them. */
+/** Valibot silently skips these keys in a record, so they need a separate check. */
 const RESERVED_NAMES = ['constructor', 'prototype', '__proto__'];
 
 function reservedNameProblems(data: unknown): Problem[] {
@@ -259,8 +259,8 @@ function reservedNameProblems(data: unknown): Problem[] {
 }
 
 /**
- * Returns all shape problems, else the scenario's problems, else all reference problems. `hasText` is false for a
- * built-in record, whose text is loaded separately.
+ * Validates shape, scenario, then references, returning the first failing stage's problems. `hasText` is false for
+ * built-in case studies, whose text loads separately.
  */
 export function judgeSystem(
   data: unknown,

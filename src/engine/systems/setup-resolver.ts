@@ -1,5 +1,5 @@
 /**
- * Resolves and caches a case study's scenarios. Their number is capped, since one from a share link is validated on the
+ * Resolves and caches a case study's scenarios. Their number is capped so that validating a share link cannot block the
  * main thread.
  */
 import type { Parsed } from '../validation/problem.ts';
@@ -22,14 +22,13 @@ type RunChoices = Pick<Run, 'mode' | 'settings'>;
 export class SetupResolver {
   private readonly resolved = new Map<string, Parsed<Scenario>>();
 
-  /** Resolves a run's scenario. Throws `TooManySetups` beyond `SETUPS_MAX` distinct combinations. */
+  /** Resolves a run's scenario. Throws `TooManySetups` if the cache already holds `SETUPS_MAX` others. */
   resolve(
     system: SystemRecord,
     { mode, settings }: RunChoices,
     variant?: string,
   ): Parsed<Scenario> {
-    // The key includes the timeline's length because validation may remove timeline entries; the rest of the scenario
-    // never changes.
+    // Validation may remove timeline entries and retry, so the timeline's length is part of the cache key.
     const key = JSON.stringify([system.scenario.timeline.length, variant, mode, settings]);
     let found = this.resolved.get(key);
     if (!found) {

@@ -8,7 +8,7 @@ import type { SystemText } from './text.ts';
 
 export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
 
-/** Something that a user could do on the page. */
+/** A user action that a scripted demo can perform. */
 export type Action =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
@@ -24,7 +24,7 @@ export type Action =
 export interface TryStep {
   /** Delay from the start of the scripted demo. */
   readonly after: Micros;
-  /** Absent if the scenario itself does something at this time. */
+  /** Absent if the step only marks an event in the scenario's own timeline. */
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
   readonly say?: string;
@@ -40,10 +40,10 @@ export interface Ending {
   readonly continues?: true;
 }
 
-/** A scripted demo that the page plays by itself, starting from a run with no user interventions. */
+/** A scripted demo that the app plays automatically, starting from a run with no user interventions. */
 export interface Try {
   readonly id: string;
-  /** Start time in the run. */
+  /** The simulated time at which the demo starts. */
   readonly from: Micros;
   /** The service and key that the map and the clients' phone screens show during the demo. */
   readonly view?: NonNullable<Scenario['shown']>;
@@ -55,10 +55,7 @@ export interface Try {
 }
 
 export interface SystemStory {
-  /**
-   * A fictional time of day shown during the run, starting at midnight. `hour` is the simulated time per displayed
-   * hour.
-   */
+  /** Shows a fictional time of day, starting at midnight. `hour` is the simulated time per displayed hour. */
   readonly clock?: { readonly hour: Micros };
   readonly tries?: readonly Try[];
   /** Closing sentences. The first whose conditions match is shown as the run's summary. */

@@ -1,6 +1,6 @@
 /**
- * A "system" is a case study: a scenario plus claims about it. `npm run systems` measures each claim in simulated
- * runs and reports those that fail.
+ * Types for a case study ("system"): a scenario plus expected results ("claims"), which `npm run systems` checks by
+ * simulation.
  */
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
@@ -13,7 +13,7 @@ import type { TrackSettings } from './track.ts';
 /** Both ends are inclusive. */
 export type Range = readonly [least: number, most: number];
 
-/** The first time at which the metric named `reading` equals this value, checked at intervals of `every`. */
+/** Waits until the metric named `reading` has the value `equals`, checking at intervals of `every`. */
 export interface Poll {
   readonly reading: string;
   readonly equals: number;
@@ -24,7 +24,7 @@ export interface Poll {
 export interface Variant {
   /** Keeps only these services, and of their clients only those at these sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
-  /** Applied before the strategy. */
+  /** Setting overrides, applied before those of the strategy. */
   readonly settings?: readonly {
     readonly path: string;
     readonly value: Setting['value'] | readonly string[];
@@ -40,7 +40,7 @@ export interface Variant {
   };
 }
 
-/** Identifies one run of a case study, apart from its seed. Absent fields leave the scenario unchanged. */
+/** Selects a case study's variant and strategy. An absent field leaves the scenario unchanged. */
 export interface Setup {
   readonly variant?: string;
   readonly strategy?: string;
@@ -52,7 +52,7 @@ export interface Claim extends Setup {
   readonly reading: string;
   /** When the metric is measured. Absent means at the end of the run. */
   readonly at?: Micros | Poll;
-  /** The claimed values. An exact value must hold in every run; a range must contain the mean and 97% of the runs. */
+  /** The expected range of the metric. It must contain the mean and 97% of runs, or all runs if it is a single value. */
   readonly range: Range;
   /** For rare events: the range that the mean must lie in once there are at least 100 runs. */
   readonly mean?: Range;
@@ -90,15 +90,11 @@ export type Topic = (typeof TOPICS)[number];
 /** A case study, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
 export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
-  /** The topic under which the gallery lists this case study. Every built-in one has a topic. */
   readonly teaches?: Topic;
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];
-  /**
-   * If set, interactive runs start without the scenario's scripted timeline, which is then used only for checking
-   * claims and for the gallery preview.
-   */
+  /** If set, interactive runs omit the scenario's timeline; only claims and the gallery preview use it. */
   readonly freePlay?: true;
   /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */
   readonly preview?: Setup;

@@ -3,7 +3,7 @@ export type Language = 'en' | 'hi-Latn' | 'hi';
 
 export type SystemText = Readonly<Record<string, string>>;
 
-/** Matches `{metric}`, or `{metric|one|other}` for the metric's value followed by a singular or plural noun. */
+/** Matches `{metric}`, or `{metric|one|other}`, which adds a singular or plural noun to the value. */
 export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*))?\}/g;
 
 export const readingsInTemplate = (template: string): string[] =>

@@ -1,7 +1,4 @@
-/**
- * A moving client, travelling in a straight line at constant speed. Its workload writes timestamps (`writesTime`), each
- * of which maps to its position at that time.
- */
+/** A client moving in a straight line at constant speed. It writes timestamps, which map to positions. */
 export interface TrackSettings {
   readonly client: string;
   /** The client that reads the position. */

@@ -31,16 +31,15 @@ export const shareOrTime = v.union(
   'time',
 );
 
-/** A scenario's title: any single line. It is never used as a reference. */
+/** A scenario's title: any single line of up to 60 characters. */
 // oxlint-disable-next-line no-control-regex
 const TITLE = /^(?!\s)(?!.*\s$)[^\u0000-\u001f\u007f-\u009f\u2028\u2029]{1,60}$/;
 export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
 /** An ASCII identifier, as used for services, strategies and names defined by data types. */
 export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
 /**
- * Names of sites, hosts, links and clients, in any script. Excludes the dot, which separates path segments, and
- * the plus, which joins site names. Uses code point ranges because JSON Schema has no letter classes; U+200C and
- * U+200D are joiners that Hindi needs.
+ * Names of sites, hosts, links and clients, in any script. Excludes `.` and `+`, which are separators. Uses code point
+ * ranges because JSON Schema has no letter classes; Hindi needs U+200C and U+200D.
  */
 const NAME = /^(?![ _-])(?!.* (?: |$))[\w \u00c0-\u1fff\u200c-\u200d\u3040-\ud7ff-]{1,40}$/;
 export const id = v.pipe(v.string(), v.regex(NAME, 'id'));

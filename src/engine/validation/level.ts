@@ -1,4 +1,4 @@
-/** Named consistency levels. Where a number is given instead, it is a replica count. */
+/** Cassandra-style consistency level names. */
 export type ConsistencyLevelName =
   | 'ONE'
   | 'TWO'

@@ -45,7 +45,7 @@ export const LIMITS = {
   /** Maximum stages per multi-step payment, and maximum backoff pauses per stage. */
   stages: 32,
   backoff: 16,
-  /** Highest rate limit for a service, in changes per second. */
+  /** Maximum rate limit of a service, in writes per second. */
   rate: 100_000,
   /** Maximum key weight in a workload, and maximum Zipf exponent for the background clients' wallets. */
   weight: 1_000_000,

@@ -1,11 +1,8 @@
-/**
- * Validation problems in untrusted input. They are returned, never thrown, and hold a kind and parameters; i18n/
- * has the text for each kind.
- */
+/** Validation problems, returned rather than thrown. Each has a kind and parameters; its text is in i18n/. */
 
 export type ProblemKind =
   | 'not-json'
-  /** Exceeds `limit` in the unit `of`: characters, items, nesting levels or operations. */
+  /** The input exceeds `limit`. The parameter `of` is the unit: characters, items, nesting levels or operations. */
   | 'too-large'
   /** Timers and clients would cause more than `limit` messages per simulated second. */
   | 'too-busy'
@@ -13,21 +10,17 @@ export type ProblemKind =
   | 'wrong-type'
   /** A number outside its limits or a string in the wrong format, with `expected` and `received`. */
   | 'out-of-range'
-  /** A field that this version does not know, often a typo. */
   | 'unknown-field'
   | 'missing'
   /** `id` occurs twice in one list. */
   | 'duplicate'
-  /** The scenario has no `what` (site, host, fibre, service, client, key, scenario) named `id`. May list `choices`. */
+  /** The scenario has no entity of kind `what` (such as a site or host) named `id`. `choices` may list valid ids. */
   | 'unknown-reference'
   /** No route connects host `id` to the other hosts of its service. */
   | 'unreachable'
   /** A multi-step payment's state machine loops back to the stage `id`. */
   | 'endless'
-  /**
-   * A multi-step payment calls the action `act` on `key` of `service`, but that key does not exist or does not
-   * accept the action.
-   */
+  /** A multi-step payment calls `act` on a `key` that `service` lacks, or that does not support `act`. */
   | 'not-served'
   /** A consistency level or replica count (`level`) exceeds the number of replicas (`of`). */
   | 'too-many-copies'
@@ -48,7 +41,7 @@ export type FieldConflictKind =
   | 'either'
   /** Every host is configured as a coordinator only, so none stores a replica. */
   | 'nobody-keeps'
-  /** SERIAL or LOCAL_SERIAL with another level, a sloppy quorum, a CRDT or a staleness bound. */
+  /** A SERIAL level is combined with, respectively, another level, a sloppy quorum, a CRDT or a staleness bound. */
   | 'serial-mixed'
   | 'serial-sloppy'
   | 'serial-merging'

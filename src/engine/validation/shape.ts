@@ -7,7 +7,7 @@ const PATH_LENGTH = 200;
 const RECEIVED_LENGTH = 40;
 const MOST_PROBLEMS = 100;
 
-/** Default issue message: valibot's own `expected`. A field's custom message takes precedence. */
+/** Uses valibot's `expected` as the issue message, unless the field has a custom one. */
 const message = ({ expected }: v.BaseIssue<unknown>): string => expected ?? '';
 
 export function parseShape<T extends v.GenericSchema<unknown, unknown>>(
@@ -34,8 +34,7 @@ export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unkn
   if (deep !== null) return { value: data, problems: [tooDeep(deep).problem], isBuilt: false };
   const { output, issues = [] } = v.safeParse(schema, data, { message });
   const problems = new Map<string, Problem>();
-  // Put `parseShape`'s error first, so that both report the same one. It stops at the first issue, and so may blame a
-  // different field.
+  // Put `parseShape`'s error first, so that this function and `parseShape` blame the same field.
   const first = issues.length > 0 && parseShape(schema, data);
   if (first && !first.ok) problems.set(first.problem.path, first.problem);
   for (const issue of issues) {

@@ -1,14 +1,8 @@
-/**
- * Normalises hand-typed input: letter case, surrounding spaces, quoted numbers. Driven by the schema, so new
- * fields need no changes here.
- */
+/** Normalises hand-typed input (letter case, spaces, quoted numbers), guided by the schema. */
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
-/**
- * The members of valibot schemas that hold nested schemas or literals. A `v.pipe` has the members of its first
- * schema.
- */
+/** A valibot schema, typed to expose its nested schemas and literals. A `v.pipe` looks like its first schema. */
 export type Schema = v.GenericSchema &
   (
     | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
@@ -62,12 +56,9 @@ export function matcher<T>(choices: Iterable<T>): (text: string) => T | undefine
 /** Commas are rejected because "1,500" is ambiguous: 1.5 or 1500, depending on locale. */
 const NUMBER = /^[+-]?(\d+(\.\d+)?|\.\d+)(e[+-]?\d+)?$/;
 
-/**
- * Rewrites `data` into the spelling that the schema accepts, where that is unambiguous. Valid and unfixable values
- * are left unchanged. Recursion depth equals the nesting depth of `data`.
- */
+/** Rewrites `data` into the spelling that the schema accepts, where that is unambiguous. */
 export function respelled(given: v.GenericSchema, data: unknown): unknown {
-  // Only strings can be misspelled, as values or as field names.
+  // Only strings, and objects that may contain them, can be misspelled.
   if (data === null || (typeof data !== 'string' && typeof data !== 'object')) return data;
   // Oversized input is rejected anyway, so do not spend time on it.
   if (typeof data === 'object' && isOverlong(data)) return data;
@@ -148,8 +139,8 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // Prefer a normalized value that fits one of the union's options. Otherwise use any normalized one, so that "999" is
-  // reported as out of range, not as a string.
+  // Prefer a normalized value that fits the union. Otherwise use any, so that "999" is reported as out of range, not as
+  // a string.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

@@ -19,7 +19,7 @@ export const TIME_TEXT =
 /** Tolerance for floating-point error, so that 1.1 s gives exactly 1,100,000 microseconds. */
 const ROUNDING_TOLERANCE = 0.001;
 
-/** Parses a time into microseconds, fractional only if written that finely. Returns null if invalid. */
+/** Parses a time into microseconds, or null if invalid. The result may be fractional, e.g. for "1.5 us". */
 export function microsOf(text: string): number | null {
   const [, number = '', unit = ''] = TIME_TEXT.exec(text) ?? [];
   if (unit === '') return null;

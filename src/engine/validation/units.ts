@@ -8,17 +8,14 @@ function timeText(micros: number): string | number {
   return micros % 1_000_000 === 0 ? `${micros / 1_000_000} s` : `${micros / 1000} ms`;
 }
 
-/**
- * Rewrites the times in `data` with units. `data` must fit the schema, and parsing the result gives the same data
- * back.
- */
+/** Rewrites the times in `data`, which must fit the schema, as strings with units. Parsing reverses this. */
 export function withUnits(given: v.GenericSchema, data: unknown): unknown {
   const schema = given as Schema;
   switch (schema.type) {
     case 'exact_optional':
       return withUnits(schema.wrapped, data);
     case 'lazy':
-      // A constant latency can be written as its time.
+      // Write a constant latency in its shorthand form, as a bare time.
       return isFields(data) && data['kind'] === 'constant'
         ? timeText(data['micros'] as number)
         : withUnits(schema.getter(data), data);

@@ -30,11 +30,11 @@ export interface CheckSchedule {
 export interface PollingPolicy {
   /** Undefined means that clients poll only when the user asks. */
   readonly checks: CheckSchedule | undefined;
-  /** True if the key records each write, so that a write's outcome can be queried. */
+  /** True if the key's value records the id of each write, so that clients can poll for a write's outcome. */
   readonly keeps: (key: Key) => boolean;
   /** The write's outcome according to the key's content; null if unfinished or not recorded. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
-  /** The change that cancels a write missing from the content; null if the write is recorded. */
+  /** Returns a change that cancels write `id` so it cannot apply later, or null if `content` already records it. */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
@@ -44,7 +44,6 @@ export interface Inquiry {
   /** Number of polls sent. `nextAt` is the time of the next poll, or null if none is scheduled. */
   readonly checks: number;
   readonly nextAt: Micros | null;
-  /** Delay between the last poll and the next. */
   readonly pause: Micros;
   /** The key's content in the last reply, and when that reply arrived. */
   readonly seen: { readonly content: Content; readonly at: Micros } | null;
@@ -52,16 +51,10 @@ export interface Inquiry {
   readonly told: string | null;
 }
 
-/**
- * Offset added to a client's index when building operation ids for status polls, so that they cannot collide with other
- * ids.
- */
+/** Client index offset for the operation ids of status polls, so that they cannot collide with other ids. */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
-/**
- * Only this many of a client's newest pending writes are polled. A poll's reply also shows the outcome of the
- * older ones.
- */
+/** Maximum pending writes polled per client, newest first. Their replies also resolve the older writes. */
 const AT_ONCE = 4;
 
 const idOf = (parent: OperationId, step: number): OperationId =>
@@ -76,7 +69,6 @@ function contentIn({ outcome, seen, data, is }: Reply): Content | null {
 }
 
 export class CheckingClients extends SimulatedClients {
-  /** Each client's polling policy, indexed by client. */
   private readonly conducts: readonly PollingPolicy[];
   /** Each client's polling states, oldest first. The inner lists are immutable. */
   private readonly inquiries: (readonly Inquiry[])[];
@@ -101,7 +93,6 @@ export class CheckingClients extends SimulatedClients {
     return new CheckingClients(this.configs, this.conducts, this.history.clone(), this);
   }
 
-  /** Returns undefined if the operation was never pending. */
   inquiry(id: OperationId): Inquiry | undefined {
     return this.inquiries[clientOf(id)]?.findLast((one) => one.id === id);
   }
@@ -132,7 +123,7 @@ export class CheckingClients extends SimulatedClients {
     this.afterwards(now, open, out);
   }
 
-  /** Starts polling if the operation just became pending; otherwise uses its reply to resolve earlier writes. */
+  /** Starts polling if the operation's outcome is unknown; otherwise uses its reply to resolve earlier writes. */
   private afterwards(now: Micros, id: OperationId | null, out: ClientOut): void {
     if (id === null) return;
     const { client, op, outcome, reply } = this.history.operation(id)!;

@@ -1,4 +1,3 @@
-/** A simulated client's state, and the tokens that identify its timers. */
 import type { Slot } from '../kernel/ports.ts';
 import { isBefore } from '../model.ts';
 import type {
@@ -33,16 +32,13 @@ export interface OpenOperation {
   againAt: Micros;
 }
 
-/**
- * A request in the waiting room: a workload's operation, or just an id if the user made it, since that is already
- * recorded in the history.
- */
+/** A request in the waiting room. A user's request is already in the history, so only its id is queued. */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
 
 export interface ClientState {
-  /** The next operation ordinal. Counts both manual and workload operations. */
+  /** The sequence number of this client's next operation, whether from the user or the workload. */
   ordinal: number;
   /** Number of workload operations so far. `nextAt` is the time of the next one. */
   arrivals: number;
@@ -56,7 +52,7 @@ export interface ClientState {
   place: number;
   slot: Slot;
   replica: ReplicaId;
-  /** The last content seen for each key with structured data. Replaced, never mutated. */
+  /** The last structured value that this client saw for each key. The record is replaced, never mutated. */
   shown: Readonly<Record<Key, Content>>;
   /** The highest log position seen in any reply; null if the service has no session guarantees. */
   position: LogPosition | null;
@@ -66,10 +62,7 @@ type Alarm = 'arrival' | 'deadline' | 'retry';
 export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
-/**
- * Token of the waiting room's timer. It is set as a timer of client 0, with an operation number too high to collide
- * with a real one.
- */
+/** Token of the waiting room's timer, which runs as client 0's. No real operation number reaches 2 ** 24. */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 
 export function advanceSession(state: ClientState, reply: Reply | null | undefined): void {
@@ -77,7 +70,7 @@ export function advanceSession(state: ClientState, reply: Reply | null | undefin
   if (!state.position || isBefore(state.position, reply.position)) state.position = reply.position;
 }
 
-/** Adds the session position and `linearizable` flag to a read, so a replica can decide whether to serve it locally. */
+/** Adds the `linearizable` flag, or else the session's log position, to a read request. */
 export function asRead(request: Request, { position }: ClientState, linearizable = false): Request {
   if (linearizable) return { ...request, linearizable };
   return position ? { ...request, after: position } : request;

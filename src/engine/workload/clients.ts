@@ -1,7 +1,6 @@
 /**
- * Simulated clients, driven either by interventions or by open-loop workloads. They send requests, wait until a
- * deadline, retry definite failures and record the history as clients see it. An operation has one id and one
- * interval, including its retries, unless its `retry` policy asks for a new id.
+ * Simulated clients: they send requests, wait until a deadline, retry definite failures and record the history. Retries
+ * belong to the same operation unless the `retry` policy asks for a new id.
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
@@ -44,12 +43,9 @@ export interface ClientConfig {
   readonly retry?: RetryPolicy;
   readonly workload?: OpenLoop;
   readonly linearizableReads?: true;
-  /** Keys for which a write is sent as an `add`, so that it merges. */
+  /** Keys whose writes are sent as CRDT `add` operations, so that concurrent writes merge. */
   readonly mergedWrites?: ReadonlySet<Key>;
-  /**
-   * If set, this client reads back each acknowledged write of `client`, `after` microseconds after that write's
-   * reply.
-   */
+  /** If set, this client reads each key that `client` writes, `after` µs after the write is acknowledged. */
   readonly follows?: { readonly client: ClientId; readonly after: Micros };
 }
 
@@ -68,7 +64,7 @@ function operationOf(manual: ManualRequest): Operation {
 }
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
-/** Upper bound on attempts per retry round, used to give every attempt its own random delays. */
+/** Upper bound on attempts per retry round, used to give each attempt a distinct random stream. */
 const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
@@ -128,7 +124,6 @@ export class SimulatedClients implements ClientPort {
     return this.state(client).open?.id ?? null;
   }
 
-  /** The clients that are currently retrying a request. */
   get retrying(): ClientId[] {
     return this.states.flatMap(({ open, repeat }, client) =>
       repeat || open?.round ? [client] : [],
@@ -205,7 +200,7 @@ export class SimulatedClients implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.round];
     if (pause === undefined) {
-      // Report a timeout even if the last retry was refused: an earlier timed-out one may have taken effect.
+      // Report a timeout even if the last attempt was refused, since an earlier one may have taken effect.
       return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.round++ === 0) this.firstTries.set(open.id, open.id);
@@ -248,14 +243,14 @@ export class SimulatedClients implements ClientPort {
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // A read-back client (`follows`) models the same user at another site, so it shares the writer's session.
+    // A client with `follows` models the writer at another site, so it shares the writer's session.
     if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
 
   /**
-   * Invokes a user's or script's request, or drops it if the client is still waiting for a reply. A dropped
-   * request still uses up an operation number, so that later operations get the same random draws in every mode.
+   * Invokes a user's or script's request. A busy client drops it but still counts it, so that later operations get the
+   * same random draws in every mode.
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     if (!this.acceptsRequest(client)) {
@@ -279,8 +274,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Issues a workload's request, via the waiting room if there is one. Otherwise a busy client abandons its open
-   * operation or, if it has a `retry` policy, skips the new one.
+   * Issues a workload request, or queues it if there is a waiting room. Without one, a busy client abandons its open
+   * operation, or skips the new one if it has a `retry` policy.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {
@@ -326,14 +321,14 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * On a mode switch, pending reads fail and pending writes become unknown. Simplification: clients learn this
-   * instantly, so that no operation spans two protocols.
+   * On a mode switch, pending reads fail and pending writes become unknown at once, so no operation spans two
+   * protocols.
    */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
     this.states.forEach((state, client) => {
       const { open, slot } = state;
       if (!isThere(slot)) return;
-      // A position in the old log means nothing in the next one.
+      // Reset the session: a log position from the old protocol is meaningless in the new one.
       state.position = null;
       if (!open) return;
       const outcome = open.op.f === 'read' ? 'failed' : 'unknown';

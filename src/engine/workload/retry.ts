@@ -1,4 +1,4 @@
-/** User-level retries after a refusal or timeout. They start once the automatic retries within one deadline are over. */
+/** Retries by the simulated user, which start once the client's automatic retries have failed or timed out. */
 import { uniformInteger } from '../kernel/random.ts';
 import type { Micros } from '../model.ts';
 

@@ -1,7 +1,4 @@
-/**
- * Open-loop arrivals. The time, kind, key and amount of a client's operation i depend only on (client, i), so
- * every mode gets the same workload.
- */
+/** Open-loop arrivals. A client's i-th operation depends only on (client, i), so every mode gets the same workload. */
 import { uniformInteger } from '../kernel/random.ts';
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
 
@@ -61,10 +58,7 @@ export function nextArrival(
 const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
-/**
- * End time of a gap between requests that starts at `at`. The part of the gap inside the traffic spike passes
- * `times` times as fast.
- */
+/** When a `gap` between requests that starts at `at` ends, if time passes `times` times faster from `start` to `end`. */
 function rushed(
   { start, end, times }: NonNullable<OpenLoop['rush']>,
   at: Micros,

@@ -1,7 +1,4 @@
-/**
- * A virtual waiting room: one FIFO queue in front of all clients, which lets requests in at a fixed rate. It is
- * outside the network and cannot fail.
- */
+/** A virtual waiting room: one FIFO queue that admits all clients' requests at a fixed rate and cannot fail. */
 import { SECOND } from '../model.ts';
 import type { ClientId, Micros } from '../model.ts';
 
@@ -44,7 +41,6 @@ export class WaitingRoom<T> {
     return this.rate > 0 || this.waiting > 0;
   }
 
-  /** The clients that have a request in the waiting room. */
   get clients(): ClientId[] {
     return this.lines.flatMap(({ front }, client) => (front ? [client] : []));
   }
@@ -56,8 +52,8 @@ export class WaitingRoom<T> {
   }
 
   /**
-   * Admits as many queued requests as the rate allows, oldest first, skipping clients that are not ready. Returns when
-   * to call it again, or null if no new timer is needed.
+   * Admits queued requests of ready clients, oldest first, up to the rate. Returns when to call again, or null if no
+   * new timer is needed.
    */
   admit(
     now: Micros,

@@ -1,4 +1,3 @@
-/** Text for the blockchain strip below the map, and for its badges. */
 import { plural } from '../format.ts';
 
 export const en = {

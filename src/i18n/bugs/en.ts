@@ -39,7 +39,7 @@ export const en = {
         `At ${p.place} “${p.key}” holds ${rupees(p.shown)}; with every payment applied once it would be ${rupees(p.had)}.`,
     },
   },
-  /** The properties checked on every random run, each as a clause, keyed as in `--list-promises`. */
+  /** Descriptions of the invariants checked on every random run, keyed by their `--list-promises` names. */
   promises: {
     'election-safety': 'at most one leader is elected in a term',
     'leader-append-only': 'a leader only appends to its log, and never overwrites it',

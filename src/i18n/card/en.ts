@@ -155,10 +155,7 @@ export const en = {
       expect: 'The class will guess',
       after: 'Then',
     },
-    /**
-     * Rows of the teacher's sheet. Each has what is on screen, the question to ask, the audience's likely answer,
-     * and the follow-up.
-     */
+    /** Rows of the teacher's notes: what is on screen, the question to ask, the likely answer, and the follow-up. */
     rows: {
       intro: [
         'C, A and P',

@@ -1,4 +1,4 @@
-/** The command line's catalogues. All languages are imported eagerly; the page never loads them. */
+/** The CLI's translations. All languages are imported eagerly, since the browser never loads this file. */
 import type { Language } from '../load.ts';
 import { en as mistakes } from '../bugs/en.ts';
 import type { BugMessages } from '../bugs/en.ts';

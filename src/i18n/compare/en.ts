@@ -32,10 +32,7 @@ const written = (it: ValueNounsEn) => ({
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /**
-   * Says that a client cannot send a request yet. `systems` lists the side-by-side runs, by number, in which it still
-   * awaits a reply.
-   */
+  /** Shown when a client cannot send a request because it still awaits a reply in the compared runs `systems`. */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
@@ -44,7 +41,7 @@ const written = (it: ValueNounsEn) => ({
   headline: {
     available: (p: { sides: number }): string =>
       p.sides === 0 ? 'Available' : `Available on ${p.sides === 2 ? 'both' : 'all'} sides`,
-    /** Heads each run's share of answered requests, if none is available. */
+    /** Heading for the runs' shares of answered requests. Replaces `available` when no run stayed available. */
     answered: (p: { sides: number }): string =>
       p.sides === 0 ? 'Answered' : 'Answered on the worst side',
     fastest: 'Fastest',

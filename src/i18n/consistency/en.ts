@@ -73,7 +73,7 @@ export const en = {
     ok: 'It satisfies every consistency model that we can check.',
   },
   about: (p: { id: string; what: string }) => `${p.id}: ${p.what}.`,
-  /** `at` names the event at which the history became invalid, with its line if it has one. */
+  /** `at` names the event after which the history has no valid order. */
   since: (p: { at: string }) => `No order is left since ${p.at}.`,
   undecided: {
     ambiguous:
@@ -268,7 +268,7 @@ export const en = {
         means: 'No two answers are the same.',
       },
     },
-    /** `of` is the account, wallet or element, as named in the history. */
+    /** Messages for violated invariants. The parameter `of` names the account, wallet or element. */
     breaches: {
       'double-booking': (p: Breach) =>
         `Violated: two writes to “${p.of}” started from the same version, and both were confirmed`,

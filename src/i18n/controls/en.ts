@@ -12,7 +12,7 @@ export const en = {
   scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
-    /** Labels for a scenario that does not belong to a case study. */
+    /** Default labels, used when the scenario has no case study to supply them. */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',

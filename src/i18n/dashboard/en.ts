@@ -38,7 +38,6 @@ export const en = {
     violations: (p: { n: number }) => plural(p.n, 'violation', 'violations'),
     staleReads: (p: { n: number }) => plural(p.n, 'stale read', 'stale reads'),
     lostWrites: (p: { n: number }) => plural(p.n, 'lost write', 'lost writes'),
-    /** The metrics' names without a count. */
     names: { violations: 'violations', staleReads: 'stale reads', lostWrites: 'lost writes' },
     explained: (p: { answers: number }) =>
       p.answers === 1

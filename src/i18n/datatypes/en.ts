@@ -9,7 +9,7 @@ export interface ValueNounsEn extends ValueNouns {
   readonly nouns: ByChange<string> & { readonly check: string };
   /** The change with its indefinite article, e.g. "a payment". */
   readonly a: string;
-  /** Names a change, e.g. "payment of ₹400". The amount is omitted if it is always one: "like". */
+  /** Names a change, e.g. "payment of ₹400", or just "like" where the amount is always one. */
   readonly named: ChangePhrase;
   /** Names lost writes, e.g. "a confirmed ₹400" or "2 confirmed likes". */
   readonly lost: (n: number, amount: number) => string;
@@ -17,12 +17,12 @@ export interface ValueNounsEn extends ValueNouns {
   readonly done: string;
   /** Collective noun for the background clients. */
   readonly people: string;
-  /** What a read asks for (`state`), and what background clients ask to do (`crowd`). */
+  /** Phrases for what a read fetches (`state`) and for what background clients try to do (`crowd`). */
   readonly state: string;
   readonly crowd: string;
   /** The most common kind of change (pay, add or write) for this kind of value. */
   readonly usual: keyof ByChange<unknown>;
-  /** The request that the page suggests the user try, as a phrase. */
+  /** A phrase for the request that the UI suggests to the user. */
   readonly tryIt: string;
   /** The value after a change, e.g. "₹200 left" or "now 4 minutes". */
   readonly left: (n: number) => string;

@@ -3,13 +3,10 @@ import { upperFirst } from './record.ts';
 
 interface FocusLabels {
   readonly label: string;
-  /**
-   * For the statistics and log panels: `about` names the key being displayed, and `all` marks what covers the
-   * whole system.
-   */
+  /** Panel captions: `about` for data on the displayed key only, `all` for data on the whole system. */
   readonly about: (name: string) => string;
   readonly all: string;
-  /** Names what this service stores. Shown beside its consistency mode when services have different modes. */
+  /** Caption for a service's consistency mode, naming the `things` that it stores. Shown if services' modes differ. */
   readonly rule: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;

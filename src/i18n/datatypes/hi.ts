@@ -2,7 +2,6 @@
 import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
-/** Used for both Hindi and Hinglish. */
 export interface ValueNounsHi extends ValueNouns {
   /** Names a change, e.g. "₹400 का पेमेंट" or "4 मिनट का अनाउंसमेंट". `tried` names a failed attempt. */
   readonly deed: Says;

@@ -1,7 +1,4 @@
-/**
- * Vocabulary for each kind of stored value, money included, so that each sentence is written once per language for
- * all data types.
- */
+/** Vocabulary for each kind of stored value, so that one sentence per language serves all data types. */
 
 /** The kind of value that a key stores: what its number counts, or its data type. */
 export type ValueKind =
@@ -16,7 +13,7 @@ export type ValueKind =
   | 'list'
   | 'text';
 
-/** One value for each kind of change that a client can request. */
+/** A `T` for each kind of write that a client can request. */
 export type ByChange<T> = Readonly<Record<'pay' | 'add' | 'write', T>>;
 
 export interface ValueNouns {

@@ -52,7 +52,7 @@ export const en = {
     slow: () => 'Slow replica',
     storm: () => 'Storm',
   },
-  /** Display names of consistency levels. Only Raft needs one; the rest keep Cassandra's upper-case names. */
+  /** Display names of consistency levels. Unlisted levels keep Cassandra's upper-case names. */
   levels: { RAFT: 'Raft' } as Partial<Record<DecisionLevel, string>>,
   hours: (p: P<'hours'>) => `${p.hours}\u00a0h`,
   noAnswer: 'no answer',

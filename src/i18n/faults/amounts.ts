@@ -3,9 +3,7 @@ import { duration } from '../format.ts';
 /** Formats a duration without a trailing ".0": "15 s", "2.5 s", "200 ms". */
 export const amount = (micros: number): string => duration(micros).replace('.0\u00a0', '\u00a0');
 
-/** Formats a duration with its sign: "+2 s", "−250 ms". */
 export const signed = (micros: number): string =>
   `${micros > 0 ? '+' : '−'}${amount(Math.abs(micros))}`;
 
-/** Formats a fraction as a percentage: "20 %", "0.5 %". */
 export const share = (of: number): string => `${Math.round(of * 1000) / 10}\u00a0%`;

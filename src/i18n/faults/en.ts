@@ -5,7 +5,7 @@ import type { LinkState, HostPairNames, HostPairSummary } from './shapes.ts';
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} cables` : list(cables, 'and');
 
-/** Describes the affected directions, to follow "Messages …". */
+/** Describes which hosts' messages a fault affects, to complete the phrase "Messages …". */
 function directionsText(directions: HostPairSummary): string {
   switch (directions.kind) {
     case 'one':

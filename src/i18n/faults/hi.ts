@@ -6,7 +6,7 @@ import type { HostPairSummary } from './shapes.ts';
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} केबल` : list(cables, 'और');
 
-/** Describes the messages in the given directions, as the subject of a sentence. */
+/** Names the messages between these hosts, as the subject of a sentence. */
 function messagesAlong(directions: HostPairSummary): string {
   switch (directions.kind) {
     case 'one':

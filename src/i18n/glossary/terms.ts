@@ -4,8 +4,8 @@ const word = ({ source, flags }: RegExp): RegExp =>
   new RegExp(`(?<![\\w-])(?:${source})(?![\\w-])`, `g${flags}`);
 
 /**
- * Patterns by glossary term. Abbreviations match only in capitals. A word that also has an everyday sense matches
- * only in a technical phrase, or in Hindi text, where Latin script implies the term.
+ * Patterns by glossary term. An everyday word matches only within a technical phrase, or in Hindi text, where Latin
+ * script marks it as a term.
  */
 const SPELLINGS = {
   cap: /CAP(?: theorem)?(?! Local)/,

@@ -17,7 +17,7 @@ export function ofCopies(copies: string, where: Where): string {
 export const isApart = (cut: string): string =>
   `${cut} baaki se alag ${/ aur /.test(cut) ? 'hain' : 'hai'}.`;
 
-/** Formats a ticking age in whole seconds, with the unit in full or abbreviated as "sec". */
+/** Formats an age in whole seconds, with the unit in full or as "sec". */
 export function seconds(micros: number, short?: 'sec'): string {
   const whole = Math.floor(micros / 1_000_000);
   return `${whole}\u00a0${short ?? (whole === 1 ? 'second' : 'seconds')}`;

@@ -1,7 +1,4 @@
-/**
- * Messages about imported histories: file errors, check results and explanations. Each error says how to fix it.
- * Explanations first list the operations as A, B, C, and then refer to them by letter.
- */
+/** Messages about imported histories: file errors (each with its fix), check results and explanations. */
 interface At {
   /** A position in the file, e.g. "line 12" or "event 12". */
   readonly since: string;
@@ -128,7 +125,7 @@ export const en = {
     history: (p: { id: string; model: string; operations: string; verdict: string }) =>
       `${p.id} (${p.model}, ${p.operations} ${p.operations === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
     transactions: (p: { id: string; levels: string }) => `${p.id}: ${p.levels}`,
-    /** `property` is a term, such as "linearizable". */
+    /** `property` is the consistency property that was checked, such as "linearizable". */
     ok: (p: { property: string }) => `${p.property}: one order explains every answer.`,
     /** `at` names the event at which the history became invalid, with its line if it has one. */
     violated: (p: { property: string; at: string }) => `not ${p.property}: a violation at ${p.at}.`,
@@ -234,7 +231,7 @@ export const en = {
     },
     replaced: (p: { from: string; to: string; writer: string }) =>
       `${p.from} still saw what ${p.writer} had written before ${p.to} replaced it`,
-    /** `reader` came after `from` and should have seen its write. */
+    /** Says that operation `reader` should have seen the write `from`, but read the value written by `to`. */
     missed: (p: { from: string; to: string; reader: string }) =>
       `${p.reader} had to see ${p.from} and still read what ${p.to} had written`,
     flaws: {

@@ -8,10 +8,7 @@ export interface ExplainedOperationLike {
   readonly asked: unknown;
   readonly answered: unknown;
   readonly type: 'ok' | 'fail' | 'info';
-  /**
-   * Positions of the invoke and completion events. `end` is Infinity if unknown; null if the history has no
-   * positions.
-   */
+  /** Indexes of the invoke and completion events (`end` is Infinity if unknown). Null if the history is untimed. */
   readonly at: { readonly call: number; readonly end: number } | null;
 }
 
@@ -42,7 +39,6 @@ export interface ExplanationLike {
   readonly value?: unknown;
 }
 
-/** Returns the letter for an operation index: A, B, ... Z, A1, B1, ... */
 export function letter(at: number): string {
   const name = String.fromCharCode(65 + (at % 26));
   return at < 26 ? name : `${name}${Math.floor(at / 26)}`;

@@ -15,7 +15,6 @@ export interface JudgedHistoryLike {
   readonly badLine: number | null;
 }
 
-/** True if the model is checked for convergence rather than for a valid order. */
 export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
 
 /** Returns the property that a model is checked for. The term is English in every language. */
@@ -83,7 +82,7 @@ export function isolationSentences(
 
 type Says = RecordMessages['judged'];
 
-/** Describes the level that holds. Levels are ordered strongest first; each implies the next. */
+/** Describes the strongest isolation level that holds. `say.isolation` lists the levels strongest first. */
 function holdsText(say: Says, holds: keyof Says['isolation'] | null, isUnproven = false): string {
   const levels = Object.keys(say.isolation) as (keyof Says['isolation'])[];
   const next = holds && levels[levels.indexOf(holds) - 1];

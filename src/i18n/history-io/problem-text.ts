@@ -32,7 +32,7 @@ export function recordWarningText(words: RecordMessages, warning: RecordWarningL
   return line === null ? sentence : `${whereText(words, line, event)}: ${sentence}`;
 }
 
-/** Returns notes that supplement a verdict: the weaker model that holds, and all warnings. */
+/** Notes shown after a check's result: any weaker model that the history satisfies, and all warnings. */
 export function noteSentences(
   words: RecordMessages,
   judged: { readonly converges: string | null; readonly warnings: readonly RecordWarningLike[] },

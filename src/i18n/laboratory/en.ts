@@ -79,10 +79,7 @@ export const en = {
   /** Formats a 95% confidence interval. */
   between: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
   atLeast: (p: { from: string }) => `${p.from} or more`,
-  /**
-   * `n` of `of` results match the paper. `open` counts those whose sampling error is still wider than the
-   * tolerance.
-   */
+  /** Says that `n` of `of` results match the paper. `open` of them have too much sampling error to judge yet. */
   fit: (p: { n: number; of: number; open: number }) =>
     p.n === p.of
       ? `All ${count(p.of)} numbers fit the paper’s.`

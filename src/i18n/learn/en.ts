@@ -2,10 +2,7 @@ interface Named {
   readonly name: string;
 }
 
-/**
- * The label and explanation of each metric used in lessons. `name` is the client, site or invariant that it
- * measures.
- */
+/** Label and explanation of each lesson metric. `name` is the client, site or invariant measured. */
 const readings = {
   says: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
   sees: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],

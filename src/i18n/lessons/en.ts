@@ -1,7 +1,4 @@
-/**
- * Texts of the built-in lessons, by lesson id and key. A metric's name in braces is replaced with its value in the
- * run.
- */
+/** Texts of the built-in lessons. `{metric}` is replaced with that metric's value in the run. */
 import { plural } from '../format.ts';
 
 export const en = {

@@ -4,7 +4,6 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const written = (it: ValueNounsEn) => ({
-  /** Menu entries other than those that the panels define. */
   menu: {
     replay: 'Replay the introduction',
     used: 'Used last',

@@ -2,10 +2,7 @@
 import { duration } from '../format.ts';
 import type { ValueNouns } from '../datatypes/record.ts';
 
-/**
- * A payment's latency in microseconds, in the mode that waits for peers (`right`) and the one that does not
- * (`quick`).
- */
+/** Payment latency in microseconds under CP (`right`) and under AP (`quick`). */
 export interface DailyPrice {
   readonly right: number;
   readonly quick: number;
@@ -13,7 +10,7 @@ export interface DailyPrice {
   readonly wasCut: boolean;
 }
 
-/** Formats a second duration, omitting its unit if `first` has the same: "3" after "68 ms", but "0.9 s". */
+/** Formats `micros`, omitting the unit if the preceding text `first` ends with the same one. */
 function after(first: string, micros: number): string {
   const [number = '', unit] = duration(micros).split('\u00a0');
   return first.endsWith(`\u00a0${unit}`) ? number : `${number}\u00a0${unit}`;

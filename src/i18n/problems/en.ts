@@ -91,7 +91,7 @@ export const en = {
   'unknown-field': (p: { field: string }) => `${p.field} is a field we do not know.`,
   missing: (p: { field: string }) => `${p.field} is missing.`,
   duplicate: (p: { field: string; id: string }) => `${p.field}: “${p.id}” is used twice.`,
-  /** Readable names for the entity kinds whose ids are not self-explanatory. */
+  /** Display names for kinds of scenario entity, where the internal name is unclear. */
   whats: {
     calls: 'call',
     applied: 'call',

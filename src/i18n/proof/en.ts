@@ -11,7 +11,7 @@ type Change = keyof ByChange<unknown>;
 export interface OperationLabel {
   readonly who: string;
   readonly f: 'pay' | 'add' | 'write' | 'check';
-  /** True if the operation was just mentioned, so that “Asha’s” is enough. */
+  /** True if the operation was just mentioned, so that its client's name (“Asha’s”) identifies it. */
   readonly brief: boolean;
   /** Amount in rupees and start time, set only if needed to tell a client's operations apart. */
   readonly amount: number | null;
@@ -62,7 +62,7 @@ const written = (it: ValueNounsEn) => ({
       `${plural(p.n, `${it.one} is`, `${it.many} are`)} pending, and may yet find a place in it.`,
     none: 'Nobody has had an answer yet, so there is nothing to check.',
   },
-  /** Messages for the checks on CRDT data. `n` is how often a check was applied. */
+  /** Messages for the checks on CRDT data. `n` is the number of times that a check was applied. */
   merged: {
     lead: 'This data is a CRDT, data that merges, so linearizability is not checked. Each replica answers from the writes it has received, and they merge later.',
     alike: (p: { n: number }) =>
@@ -205,7 +205,7 @@ const written = (it: ValueNounsEn) => ({
     `It would have been fine, had ${p.b} been told ${it.sum(p.told)}.`,
   fineIfNo: (p: { b: string }) => `It would have been fine, had ${p.b} been told no.`,
   show: 'Show the moment',
-  /** Captions shown while the map displays the moment of the cause. */
+  /** Captions shown while the map displays the moment that caused the violation. */
   moment: {
     died: (p: MissedWriteParams & { place: string }) =>
       `Here the message about ${it.whose(p)} was lost. ${p.place} never got it.`,
@@ -213,7 +213,7 @@ const written = (it: ValueNounsEn) => ({
       `The message about ${it.whose(p)} was still on its way to ${p.place}.`,
     unsent: (p: MissedWriteParams & { place: string }) =>
       `${p.place} had not heard of ${it.whose(p)}.`,
-    /** Shown while viewing the time just before a violation: says that this client's next reply will be the violation. */
+    /** Shown just before a violation, while the user is viewing the past. */
     next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },
   backTo: (p: { at: number }) => `Back to ${exactMoment(p.at)}`,

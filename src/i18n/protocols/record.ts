@@ -1,7 +1,7 @@
 import type { Language } from '../../engine/internal.ts';
 
 export interface ModeLabels {
-  /** Plain-language description shown with the term. */
+  /** The mode's plain-language name, shown beside `term`. */
   readonly name: string;
   /** Technical name, such as "CP". */
   readonly term: string;

@@ -70,7 +70,7 @@ const written = (it: ValueNounsEn) => ({
       `All metrics, up to ${moment(p.at)}, as CSV for any spreadsheet.`,
     totals: 'Save the totals',
     bySecond: 'Save second by second',
-    /** Heading of the column that says which side-by-side run a row belongs to, if there are several. */
+    /** Heading of the column that says which of several compared runs a row belongs to. */
     system: 'System',
     answeredAt: (p: { place: string }) => `${p.place}: answered`,
     askedAt: (p: { place: string }) => `${p.place}: asked`,

@@ -10,7 +10,6 @@ const written = (it: ValueNounsEn) => ({
   slider: 'Moment on screen',
   value: (p: { at: number; of: number }) => `${exactMoment(p.at)} of ${moment(p.of)}`,
   returnTo: (p: { at: number }) => `Return to ${exactMoment(p.at)}`,
-  /** Text of the toast shown while the user views an earlier time. */
   at: (p: { at: number }) => `You are looking at the past: ${exactMoment(p.at)}.`,
   toNow: 'Return to now',
   /** Says that the timeline belongs to the first of several side-by-side runs. */
@@ -54,7 +53,7 @@ const written = (it: ValueNounsEn) => ({
   futures: 'Branches',
   onlyOne:
     'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
-  /** `missing` lists the previous branch's later interventions, which the new branch lacks. */
+  /** Announces a new branch. `missing` lists the old branch's later interventions, which the new one drops. */
   forked: (p: { at: number; missing: readonly string[] }) =>
     `A new branch begins at ${exactMoment(p.at)}${p.missing.length > 0 ? `, without ${list(p.missing, 'and')}` : ''}. The one before is kept.`,
   onScreen: 'On screen',

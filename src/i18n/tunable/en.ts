@@ -2,7 +2,7 @@ import { count, duration, plural } from '../format.ts';
 import { inWords, ofCopies } from '../grammar/en.ts';
 import type { Can, Where } from '../grammar/en.ts';
 
-/** How far the quorums overlap: in every replica, in exactly so many, or in at least so many. */
+/** How many replicas the quorums share: all of them, an exact number, or a minimum number. */
 export type Extent = 'every' | 'just' | 'atLeast';
 
 export const en = {

@@ -33,10 +33,7 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
   return table([level, safe, available, quick], rows);
 }
 
-/**
- * Text lines with each consistency level's yearly cost, and the break-even point at which it would be cheaper than the
- * recommended level.
- */
+/** One line per consistency level: its yearly cost, and its break-even point against the recommended level. */
 export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
   const { rupees: says } = text;
   const against = (recommendation.chosen ?? recommendation.nearest[0]!).level;

@@ -23,7 +23,6 @@ export interface ReportExtras {
   readonly warnings: readonly WordedNote[];
   /** The comparison's inputs (a `Decision`), encoded as a link's query value. */
   readonly encoded: string;
-  /** The load test's results; null if it was not run. */
   readonly load: LoadPoints | null;
 }
 
@@ -136,7 +135,7 @@ export function decisionReport(
     language: extras.language,
     title: says.title,
     subtitle: subtitleOf(text, decision),
-    // No fixed page break, because the table grows with the data centres. Four data centres fit on two pages.
+    // No fixed page break, because the table's length depends on the number of data centres.
     pages: [[el('div.dense', first, second)]],
     footer: says.footer,
   };

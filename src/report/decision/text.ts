@@ -77,14 +77,11 @@ export function toneOf({ availability }: CellSummary): 'good' | 'fair' | 'bad' {
   return availability < 0.99 ? 'fair' : 'good';
 }
 
-/** Formats the p99 write latency. If that write got no reply, names the deadline that it missed. */
+/** Formats the p99 write latency. Infinity means no reply, and is shown as "> deadline". */
 const writeP99Text = (text: DecideMessages, { decision }: GridPlan, ms: number | null): string =>
   ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms);
 
-/**
- * A result cell's availability, p99 and any lost writes. If some city is not served, the count of served cities
- * replaces p99.
- */
+/** Text for a result cell: availability, lost writes, and p99 latency or, if some city is not served, how many are. */
 export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
   const shares = cell.sites.flatMap(({ availability }) => availability ?? []);
   const served = { n: shares.filter((share) => share >= SERVED).length, of: shares.length };
@@ -147,7 +144,7 @@ export function recommendationText(
   };
 }
 
-/** Table rows that explain the recommendation: how each consistency level fares in each of its three selection steps. */
+/** Table rows that show how each consistency level fares on the recommendation's three criteria. */
 export const stepRows = (
   text: DecideMessages,
   { plan, recommendation }: MeasuredGrid,
@@ -180,10 +177,7 @@ export function gridNotes(
     .join(' ');
 }
 
-/**
- * Footnotes on the hours per year assumed for each failure. Most hours are fault-free, so even one unanswered request
- * without a fault has a large effect.
- */
+/** Footnotes: the assumed hours per year of each failure, and any requests unanswered even without a fault. */
 export function stepNotes(
   text: DecideMessages,
   { plan, cells, recommendation }: MeasuredGrid,

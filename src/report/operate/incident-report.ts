@@ -74,7 +74,7 @@ export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   return section(w.says.report.who, table(w.says.report.whoHeads, rows));
 }
 
-/** Row limit, since a lossy network raises dozens of alerts. Faults and causes take priority over further alerts. */
+/** Row limit, since a lossy network raises dozens of alerts. Faults and causes are kept first. */
 const ROWS_MAX = 30;
 
 export function timelineOf(w: Wording, { events, alerts, causes }: Incident): ReportElement {
@@ -146,7 +146,7 @@ export interface IncidentFacts {
   readonly targets: Targets;
   /** The run's share link; null if the run is too large for one. */
   readonly link: string | null;
-  /** Advice from rerunning with other settings; null if nothing was rerun. `before` is the baseline incident. */
+  /** Advice from rerunning with other settings, or null. `before` is the result with the original settings. */
   readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
 }
 

@@ -99,8 +99,7 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // List a violated invariant only if a guarantee was broken or no reply was inconsistent; otherwise it would report
-  // the same harm twice.
+  // Omit a violated invariant if inconsistent replies already report the same harm and no guarantee was broken.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,

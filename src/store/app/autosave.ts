@@ -1,7 +1,4 @@
-/**
- * Persists preferences, the run and the playhead across reloads, in storage and the URL. The run is saved as a
- * link, or as text if it is too large.
- */
+/** Persists preferences, the run and the playhead across reloads, in storage and in the URL. */
 import type { Run } from '../../engine/index.ts';
 import type { LinkContent } from '../../share/link.ts';
 import type { AppPorts } from './ports.ts';
@@ -49,7 +46,6 @@ export class Autosave {
     this.visited.add(this.last.fragment);
   }
 
-  /** True if this fragment has not been shown in this tab before. */
   isUnvisited(fragment: string): boolean {
     this.visited.add(this.last.fragment);
     return !this.visited.has(fragment);
@@ -71,8 +67,7 @@ export class Autosave {
   ): void {
     const features = fragmentOf && this.ports.workshop.now();
     if (fragmentOf && !features) {
-      // The code that builds links is not loaded yet, so keep the previously saved run. A failed download is
-      // reported on the next user action.
+      // The link encoder has not loaded yet, so start loading it and keep the previously saved run.
       this.ports.workshop.load().catch(() => undefined);
       const { fragment, playhead } = this.last;
       this.write({ ...savedFrom(state, openingSeen, fragment), playhead });
@@ -95,8 +90,8 @@ export class Autosave {
   }
 
   /**
-   * Saves a run that is too large for a link as text, and clears the text once it fits. Overwrites another tab's saved
-   * text only if this tab's run changed (`moved`).
+   * Saves a run too large for a link as text, or clears that text. Overwrites another tab's only if this run changed
+   * (`moved`).
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;

@@ -1,16 +1,13 @@
 /**
- * State stored in browser history entries. `visit` numbers each page visit, and is shared by the entries of overlays
- * opened on it. Visits to the same run also share a run number, so moving between them does not reload it.
+ * State of a browser history entry. Overlays share their page's `visit` number. Pages that show the same run share
+ * `run`, so navigating between them does not reload it.
  */
 interface Entry {
   readonly visit?: number;
   readonly run?: number;
-  /** True if the guided intro was playing at this entry. The intro has no link from which it could be restored. */
+  /** True if the guided intro, which has no URL of its own, was playing at this entry. */
   readonly opening?: boolean;
-  /**
-   * How many of the overlays open at this entry survive navigation to another page (the side-by-side and presenter
-   * views do).
-   */
+  /** Number of open overlays that survive page navigation, such as the side-by-side and presenter views. */
   readonly lasting?: number;
 }
 
@@ -19,16 +16,13 @@ const entry = (): Entry => (history.state as Entry | null) ?? {};
 let shown: Entry = {};
 let lastNumber = 0;
 
-/** A number that is unique across reloads and within one millisecond. */
+/** Returns a number that is unique across reloads, even for calls within the same millisecond. */
 function nextNumber(): number {
   lastNumber = Math.max(lastNumber + 1, Date.now());
   return lastNumber;
 }
 
-/**
- * Call after navigation. Returns what differs from the previous history entry. An entry without a visit number
- * comes from a followed link.
- */
+/** Call after navigation. Returns what changed since the previous history entry, or 'link' if a link was followed. */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
   const isNew = entry().visit === undefined;
@@ -58,7 +52,7 @@ export function visitPage(address: string): void {
   push(address, run === undefined ? {} : { run });
 }
 
-/** Replaces the current entry's URL. The entry now links to a run, so it no longer counts as the guided intro. */
+/** Replaces the current entry's URL with a run's link, and clears its guided intro flag. */
 export function replaceEntryUrl(address: string): void {
   history.replaceState({ ...entry(), opening: false }, '', address);
 }

@@ -56,7 +56,7 @@ export function createBrowserApp(): App {
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {
     if (workshop.now()) then();
-    // Proceed even if the download fails; opening the link then reports the error.
+    // Call `then` even if the download fails; the error is reported when the link is opened.
     else void workshop.load().then(then, then);
   });
   document.addEventListener('visibilitychange', () => {

@@ -117,8 +117,7 @@ class Application implements App {
     this.store.subscribe((now, before) => {
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
         this.session.attend(now);
-      // A reload restores from the URL, so save changes that belong in the URL without waiting for the autosave
-      // interval.
+      // A reload restores from the URL, so save at once when a field that the URL encodes changes.
       if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.unsaved = true;
     });
   }
@@ -143,7 +142,7 @@ class Application implements App {
   };
 
   private begin(features: LazyFeatures | null, fragment: string): void {
-    // On a slow connection the user may have chosen a run in the meantime.
+    // On a slow connection, the user may already have chosen a run while this code was downloading.
     if (this.begun) return;
     const { panel = null, playground, embedded, languages = [] } = this.ports;
     if (features && fragment !== '' && this.openSent(features, fragment)) {
@@ -177,7 +176,7 @@ class Application implements App {
   };
 
   private readonly tick = (elapsedMs: number): void => {
-    // Skip this tick if the frame is reserved for painting a newly selected run, or if the tab was hidden or stalled.
+    // Skip this tick to leave time for painting a newly selected run, or if the tab was hidden or stalled.
     if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
     const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
     this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
@@ -188,8 +187,7 @@ class Application implements App {
     this.idle.tick(elapsedMs);
     if (this.state.openingStep === 'end') this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
-    // When paused, wait for the run's trace hash before saving. The URL includes it, and would otherwise differ from
-    // the link that was opened.
+    // When paused, delay saving until the run's trace hash is known, because the URL includes it.
     const isDue = this.unsaved && (this.state.playing || this.session.settled);
     if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
   };
@@ -237,7 +235,7 @@ class Application implements App {
     return true;
   }
 
-  /** Opens the run from a file and starts playing it. Unlike a shared link, a file names no moment to pause at. */
+  /** Opens a run from a file and starts playing it. */
   private run(opened: OpenResult): void {
     if (this.open(opened)) this.patch({ playing: true });
     if (opened.ok && opened.doubt) this.patch({ notice: opened.doubt });
@@ -250,7 +248,7 @@ class Application implements App {
     this.replays.forget();
     const { title, lock, lesson } = link;
     this.patch({ playing: false, panel: null, title, lock, lesson, sent: null });
-    // From now on the run belongs to this engine revision, whichever one created it.
+    // Stamp the run with the current engine revision, whichever one created the link.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
     this.linkRestore.expect(link, run);
     this.replays.show('run', { run, parked: [] }, link.playhead, { keep, blank: true });
@@ -336,15 +334,14 @@ class Application implements App {
         typeof scenario === 'string'
           ? this.openScenario(scenario)
           : this.openScenario(scenario.name, { scenario, settings: [] }),
-      // Wait for the code that builds links to load, so that the outgoing run gets a link in the browser history.
+      // Wait for the link encoder to load, so that the outgoing run gets a URL in the browser history.
       openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
       afterActions: (then) => this.replays.later(then),
       beginEntry: () => this.autosave.turn(),
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // The guided intro resumes from where it left off, so first return from any past moment that the user is
-        // viewing.
+        // If the user is viewing an earlier time, the guided intro must first return to where it left off.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },
@@ -360,8 +357,7 @@ class Application implements App {
       proceed: () => this.proceed(),
       skipOpening: () => this.freePlay(),
       startOpening: () => this.startOpening(this.reducedMotion),
-      // Step-by-step mode is the guided intro with reduced motion: messages are static arrows, and a Next button
-      // advances.
+      // Replays the guided intro step by step, by turning on reduced motion.
       learnOpening: () => this.startOpening(true),
       anotherSeed: () => this.replays.anotherSeed(),
       openPanel: (panel, operations) => {

@@ -1,4 +1,4 @@
-/** Initial state of the page and of a built-in scenario. */
+/** Initial state of the app, and of a run of a built-in scenario. */
 import { preferredLanguage } from '../persistence/browser-language.ts';
 import { CURTAIN, OPENING_SCENARIO } from '../run/first-run.ts';
 import { initialState } from '../run/initial.ts';
@@ -7,10 +7,10 @@ import type { Autosave } from './autosave.ts';
 import type { AppPorts } from './ports.ts';
 import { playgroundRun } from './traffic-choice.ts';
 
-/** Simulated time by which every built-in scenario has elected a leader. */
+/** Simulated time (µs) by which every built-in scenario has elected a leader. */
 const LED_BY = 2_000_000;
 
-/** A first visit uses the browser's language, except when embedded, where the author's applies. */
+/** A first visit uses the browser's language, unless the app is embedded in another site. */
 export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
   const { embedded, reducedMotion, languages = [] } = ports;
   const language = (isNew && !embedded && preferredLanguage(languages)) || saved.language;
@@ -18,8 +18,7 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
 }
 
 /**
- * Returns a new run of a built-in scenario and its start time. `blank` is true if its map differs from the
- * prerendered first frame, so that nothing is shown until the run loads.
+ * A new run of a built-in scenario and its start time. `blank` hides the prerendered map if it shows another scenario.
  */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;

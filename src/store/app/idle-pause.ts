@@ -1,4 +1,4 @@
-/** Pauses an idle page, so that background traffic does not drain the battery or play the run to its maximum length. */
+/** Pauses playback when the user is idle, so that background traffic does not drain the battery or use up the run. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from '../state/state.ts';
 import { CHANGING } from './guarded.ts';
@@ -13,10 +13,7 @@ const AUTOMATIC: ReadonlySet<string> = new Set<keyof Actions>([
   'link',
 ]);
 
-/**
- * Actions that end an idle pause, because their effect shows only as time passes. Seeking or opening a panel
- * leaves the page paused.
- */
+/** Actions that resume playback after an idle pause, because their effect shows only as time passes. */
 const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'startAgain', 'setSpeed']);
 
 export class IdlePause {
@@ -35,7 +32,7 @@ export class IdlePause {
       (...all: unknown[]) => {
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // An opened link decides for itself whether to play, so forget the idle pause.
+        // A link specifies whether to play, so opening one clears the idle pause.
         if (name === 'openLink') this.paused = false;
         return act(...all);
       },
@@ -46,8 +43,7 @@ export class IdlePause {
   tick(elapsedMs: number): void {
     const { playing, openingStep, lesson, led } = this.store.getState();
     if (this.paused && playing) this.resume();
-    // Never idle-pause the guided intro or a lesson, which stop by themselves, or presenter view, where someone
-    // may be talking.
+    // Never pause for idleness in the guided intro, a lesson or presenter view.
     const unattended = playing && openingStep === null && lesson === null && !led;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;

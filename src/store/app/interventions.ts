@@ -74,8 +74,7 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // If the user seeked back (which pauses) and then repaired a fault, resume playback so that the replicas can
-    // reconnect.
+    // After a repair made at an earlier time, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -159,7 +158,7 @@ export class InterventionController {
     if (this.parts.session.repairAll()) this.pending = this.pendingOf(null);
   };
 
-  /** False if the run is over, or if the worker is busy. `retry` is then queued, so that no intervention is lost. */
+  /** False if the run is over or the worker is busy. If it is busy, `retry` is queued. */
   private mayActNow(retry: () => void): boolean {
     const { session, replays } = this.parts;
     if (session.over) session.sayFinished();
@@ -173,17 +172,13 @@ export class InterventionController {
     return { intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
   }
 
-  /**
-   * The `storm` parameter of a notice: 1 if some links have temporary extra delay and loss, which a repair does not
-   * remove.
-   */
+  /** Notice parameter: 1 if a storm (temporary delay and loss) is active, since a repair does not end it. */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };
   }
 
   readonly undo = (): void => {
-    // Ignore undo on the guided intro's closing screen, where its effect would be invisible. Presenter view still
-    // allows it.
+    // Ignore undo behind the guided intro's closing screen, except in presenter view.
     if (this.state.openingStep === 'end' && !this.state.led) return;
     const { director, session, replays } = this.parts;
     if (director.playing) director.event({ kind: 'undo' });
@@ -202,7 +197,7 @@ export class InterventionController {
   readonly redo = (): void => {
     const { director, session, replays } = this.parts;
     if (replays.mustQueue && !director.playing) {
-      // Wait, because the undo to be redone may still be in flight.
+      // Defer the redo, because the preceding undo may still be in flight.
       replays.later(() => this.redo());
       return;
     }

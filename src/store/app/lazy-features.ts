@@ -1,7 +1,4 @@
-/**
- * Features that free play needs but the guided intro does not: links, files, settings and schema validation.
- * Loaded on first interaction, or immediately when a link is opened.
- */
+/** Lazy-loaded features that the guided intro does not need: links, files, settings and validation. */
 import { LIMITS, resolveScenario } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 

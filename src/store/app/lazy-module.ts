@@ -1,6 +1,5 @@
 /** A module that the guided intro does not need, loaded once on first use or first interaction. */
 export interface LazyModule<T> {
-  /** The module, or null if it is not loaded yet. */
   readonly now: () => T | null;
   /** Loads the module. A failed load is retried on the next call. */
   readonly load: () => Promise<T>;

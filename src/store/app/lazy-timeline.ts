@@ -1,4 +1,4 @@
-/** The `requestTimeline` action. Lazy-loads and creates the time machine on first use. */
+/** The `requestTimeline` action, which lazy-loads the timeline navigation (`TimeMachine`) on first use. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { RunSession } from '../run/session.ts';
 import type { Actions, State } from '../state/state.ts';

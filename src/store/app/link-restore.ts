@@ -1,4 +1,4 @@
-/** Tracks an opened link until the run has been simulated up to the link's playhead, then shows any notice about it. */
+/** Tracks an opened link until its run is simulated up to the link's playhead, then shows any notice. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import type { LinkContent } from '../../share/link.ts';
@@ -33,20 +33,17 @@ export class LinkRestore {
     this.session.lookAt(link.shown);
   }
 
-  /** Marks the pending link as a restored session, so that a notice says so on arrival. */
+  /** Marks the pending link as a restored session, so that a "restored" notice is shown once it loads. */
   markRestored(): void {
     this.isReload = true;
   }
 
-  /** Marks the link as someone else's. Its banner shows until the user plays it or closes the banner. */
+  /** Marks the link as shared by someone else, which shows a banner until the user plays or dismisses it. */
   markShared(): void {
     this.store.setState({ sent: this.pending?.run ?? null });
   }
 
-  /**
-   * Prefers the browser's languages to the link's. An embedded page passes no browser languages, so the link
-   * author's is used.
-   */
+  /** Applies the browser's language, or else the link's. `languages` is empty when the app is embedded. */
   applyLanguage(languages: readonly string[]): void {
     const language = preferredLanguage(languages) ?? this.pending?.link.language;
     if (language) this.store.setState({ language });
@@ -69,7 +66,7 @@ export class LinkRestore {
    */
   check(): void {
     const { store, session, pending } = this;
-    // Report unsent requests only after loading finishes; until then the worker's summary describes the previous run.
+    // Report skipped requests only after loading; until then the worker's summary is of the previous run.
     if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;

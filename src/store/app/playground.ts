@@ -5,19 +5,13 @@ import { playgroundOf } from '../state/destinations.ts';
 import type { Playground } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 
-/**
- * Settings that carry over when the user switches to another playground map. N, R and W do not, because the
- * replica counts differ.
- */
+/** Settings kept when the user switches playground map. N, R and W are not, as replica counts differ. */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
   settings: state.run.settings.filter(({ path }) => /^crowd\.(?:size|balance)$/.test(path)),
 });
 
-/**
- * Returns the function that opens the free-play playground, to be called once the code that builds links has
- * loaded.
- */
+/** Returns a function that opens the playground. Call it only once the link encoder has loaded. */
 export function playgroundOpener(
   { store, actions }: Pick<App, 'store' | 'actions'>,
   openStage: (scenario: string, carried?: Partial<Run>) => void,

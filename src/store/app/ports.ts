@@ -27,14 +27,11 @@ export interface AppPorts {
   readonly reloaded?: boolean;
   /** True if embedded in another page. Embedded pages start in free play. */
   readonly embedded: boolean;
-  /** A panel named in the URL. The page opens it and starts in free play. */
+  /** The panel that the URL asks to open. The guided intro is then skipped. */
   readonly panel?: State['panel'];
   /** A playground map named in the URL. Without a linked run, the page starts fresh on that map. */
   readonly playground?: Playground | null;
-  /**
-   * The device's cores and battery state. If absent, the app does not simulate other consistency modes in the
-   * background.
-   */
+  /** The device's cores and battery state. If absent, other modes are not simulated in the background. */
   readonly device?: Device;
   readonly workshop: LazyModule<LazyFeatures>;
 }

@@ -2,7 +2,6 @@ import type { PreferenceActions, Preferences } from '../state/state.ts';
 
 interface ChoicePorts {
   readonly choose: (choice: Partial<Preferences>) => void;
-  /** Notifies the app that the displayed text has changed language. */
   readonly reread: () => void;
   readonly wishMotion: (reduced: boolean) => void;
 }

@@ -20,7 +20,7 @@ export interface ReplayPorts {
   /** The compared runs, or null if none were ever opened. */
   readonly beside: () => ComparisonRuns | null;
   readonly withWorkshop: (then: (features: LazyFeatures) => void) => void;
-  /** Returns undefined until the lazy features are loaded. */
+  /** The background simulator of other modes; undefined until its code has loaded. */
   readonly prefetch: () => ModePrefetcher | undefined;
   readonly save: () => void;
 }
@@ -107,7 +107,7 @@ export class Replays {
   private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
     const { store, session } = this.ports;
     const { reducedMotion, scenario, slice } = this.state;
-    // Animate the rewind only without traffic; with traffic, the charts already show the change.
+    // Animate the rewind only if there is no background traffic, whose charts would show the change anyway.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
     const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_MS;
     const { playhead, frontier } = this.version();
@@ -116,8 +116,7 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // Save now only if the new run is still loading. A prefetched run is ready at once, and is saved after
-    // painting so as not to delay that.
+    // Save now if the new run is still loading. A prefetched run is saved later, so as not to delay its first paint.
     if (this.busy) this.ports.save();
   }
 
@@ -148,10 +147,7 @@ export class Replays {
     return { run, parked, playhead, frontier, undone: checkpoint?.undone ?? [] };
   }
 
-  /**
-   * Changes settings. Waits for an in-flight intervention, but not for a running replay, since the user can change
-   * settings faster than replays finish.
-   */
+  /** Changes settings. Waits for a pending intervention, but interrupts a replay, so rapid changes stay responsive. */
   tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;
     if (director.playing) return;
@@ -166,7 +162,10 @@ export class Replays {
     });
   }
 
-  /** Undoes the last whole-run change. Calls `otherwise` if there is none, or an intervention came after it. */
+  /**
+   * Undoes the last change of mode, settings, seed or run. Calls `otherwise` if there is none or an intervention
+   * followed it.
+   */
   undo(otherwise: () => void): void {
     if (this.state.changes.done.length === 0) otherwise();
     else
@@ -222,7 +221,6 @@ export class Replays {
   startAgain(): void {
     const { run, parked, openingStep, lock } = this.state;
     const { store, session } = this.ports;
-    // Any notice about an intervention no longer applies.
     store.setState({ notice: null });
     if (lock !== 'none') {
       // A run from a read-only (locked) link keeps its interventions and is just played again.

@@ -24,7 +24,7 @@ export class SkippedRequests {
     const { slice, notice, lesson } = this.store.getState();
     const { skipped } = slice;
     const count = skipped?.count ?? 0;
-    // The count of skipped requests drops after seeking back or switching runs, so lower `reported` to match.
+    // Seeking back or switching runs can reduce the skipped count, so lower `reported` to match.
     this.reported = Math.min(this.reported, count);
     if (!skipped || count === this.reported || lesson) return;
     if (notice && notice.key !== 'skipped') return;

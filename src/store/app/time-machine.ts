@@ -1,7 +1,4 @@
-/**
- * Timeline navigation: activity counts along the timeline, stepping between events, and opening, naming and
- * comparing branches. Viewing never changes the run. Lazy-loaded.
- */
+/** Timeline navigation: activity counts, stepping between events, and branches. Lazy-loaded. */
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart, isSameExceptInterventions } from '../../engine/index.ts';
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
@@ -23,10 +20,7 @@ const NOTHING: TimelineResults = {
 };
 
 const BETWEEN_MARKS: Micros = 1_000_000;
-/**
- * Simulated time between refreshes of a branch comparison during playback. Scaled down in slow motion, to stay at half
- * a real second.
- */
+/** Simulated time (µs) between refreshes of a branch comparison while playing. Shortened in slow motion. */
 const WHILE_PLAYING: Micros = 500_000;
 
 /** Requests that must wait for an in-flight intervention, because they depend on its result. */
@@ -51,8 +45,8 @@ export class TimeMachine {
   /** Id of the latest request to step to another event, used to ignore replies to cancelled ones. */
   private asked = 0;
   /**
-   * The active subscription to the event counts drawn on the timeline. `marked` is the time up to which they have
-   * arrived; Infinity while awaiting a reply.
+   * The request for the timeline's event counts. `marked` is the time they cover so far; Infinity while awaiting a
+   * reply.
    */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
@@ -69,15 +63,14 @@ export class TimeMachine {
       if (now.run !== before.run) this.forget(isSameExceptInterventions(now.run, before.run));
       this.mark(now);
       this.count(now);
-      // A result of "no further event to step to" holds only for the playhead at which it was computed.
+      // When the playhead moves, a cached "no further event" result is no longer valid.
       const moved = now.playhead !== before.playhead;
       // Seeking or resuming playback cancels pending requests to step to another event.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
       if (leaves) this.cancelSteps();
       if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
       if (now.timelineResults?.beside == null) return;
-      // End the branch comparison when the user leaves the timeline panel, unless they go to the share panel,
-      // which leads back to it.
+      // End the branch comparison on leaving the timeline panel, except for the share panel, which returns to it.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
       else this.go({ kind: 'compare', branch: null });
@@ -86,8 +79,7 @@ export class TimeMachine {
 
   go(trip: TimelineRequest): void {
     const { session, replays } = this.parts;
-    // Wait for the in-flight intervention; otherwise the intervention, the branch it creates or this request would
-    // be lost.
+    // Wait for the pending intervention, since this request depends on its result.
     if (session.intervening && WAITS_FOR_INTERVENTION.has(trip.kind)) {
       replays.later(() => this.go(trip));
       return;
@@ -139,10 +131,7 @@ export class TimeMachine {
     return this.state.branches.find((branch) => branch.id === id);
   }
 
-  /**
-   * Drops the previous run's results. If the case study is the same, its metric values stay on screen until they
-   * are measured again.
-   */
+  /** Drops the previous run's results. With `isSameSystem` (same case study), metrics stay on screen until remeasured. */
   private forget(isSameSystem: boolean): void {
     this.cancelSteps();
     this.comparedAt = -1;
@@ -212,7 +201,7 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // An in-flight intervention applies at the displayed time, so cancel any stepping away from that time.
+    // A pending intervention applies at the displayed time, so cancel requests to jump to another event.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);
@@ -267,13 +256,10 @@ export class TimeMachine {
     });
   }
 
-  /**
-   * Moves one intervention in time, creating a new branch. Repeated moves of the same intervention are merged,
-   * leaving no intermediate branches.
-   */
+  /** Moves an intervention in time by `by`, creating a branch. Repeated moves of it reuse that branch. */
   private shift(intervention: Intervention, by: Micros): void {
     const { run, parked } = this.state;
-    // Do nothing if the intervention is gone: a new one made at an earlier time discards those after it.
+    // The intervention may be gone, because adding an earlier one discards all later ones.
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
     const { replays, session, store } = this.parts;
     const moved = { ...intervention, at: Math.max(1, intervention.at + by) };

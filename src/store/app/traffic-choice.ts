@@ -8,7 +8,7 @@ import type { TrafficLevel } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
 import type { Replays } from './replays.ts';
 
-/** A fresh run of a built-in scenario, with light background traffic unless the user switched that off in this tab. */
+/** A fresh run of a built-in scenario, with light background traffic unless the user turned it off. */
 export function playgroundRun(scenario: string, tab: Storage): Run {
   const run = blankRun(scenario, OPENING_SEED);
   return readTrafficOff(tab) ? run : withLightTraffic(run);

@@ -61,7 +61,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
     // Show the shared-link banner only for a followed link, not when navigating back to the user's own run.
     if (!isFollowed) actions.playSent(false);
   };
-  // popstate fires at once, even for a followed link, so no autosave can overwrite the new URL first.
+  // popstate fires immediately, even for a followed link, so the new URL is read before autosave can overwrite it.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
     // The entry's URL has an outdated playhead, so rewrite it.

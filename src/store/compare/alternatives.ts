@@ -19,10 +19,7 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
-/**
- * The displayed service, whose mode the alternative runs change. Null if the run is invalid or its script changes that
- * service's mode or leader.
- */
+/** The displayed service. Null if the run is invalid or its timeline changes that service's mode or leader. */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
@@ -37,10 +34,7 @@ function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
 /** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */
 export class Alternatives {
   private origin: AlternativesOrigin;
-  /**
-   * The other modes, starting with the one that the dashboard charts for comparison. Empty for a case study, which
-   * has no mode toggle.
-   */
+  /** The other modes, with the one charted on the dashboard first. Empty if the mode cannot be switched. */
   private readonly modes: readonly Mode[];
   private readonly known = new Map<number, Alternative | null>();
 
@@ -48,7 +42,7 @@ export class Alternatives {
     this.origin = origin;
     const service = serviceOf(origin.run, origin.shown);
     const now = origin.switchedTo ?? service?.settings.mode;
-    // Only Raft ships its log in batches. Another mode would replicate at once, and seem more consistent for that.
+    // Offer no other modes if Raft ships its log in batches: they replicate at once, so the comparison would be unfair.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
     this.modes =
       service && !service.isFlow && !service.hasFrontServices && !isBatched
@@ -70,10 +64,7 @@ export class Alternatives {
     return this;
   }
 
-  /**
-   * The run in the `rank`-th other mode. Rank 0 is AP if the current mode is CP, and CP otherwise. Null if the
-   * scenario cannot run in that mode.
-   */
+  /** The run in the `rank`-th other mode, or null if that is invalid. Rank 0 is AP under CP, and otherwise CP. */
   at(rank: number): Alternative | null {
     if (!this.known.has(rank)) this.known.set(rank, this.under(this.modes[rank]));
     return this.known.get(rank) ?? null;

@@ -1,7 +1,4 @@
-/**
- * A compared run, exposed as its own App for the components that render it. It has no playhead of its own and
- * always follows the main run's.
- */
+/** A side-by-side run, exposed to components as its own `App`. It follows the main run's playhead. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, isSameRun } from '../../engine/index.ts';
@@ -101,7 +98,7 @@ export class ComparisonRun implements App {
         this.view.frames.notify(frame);
         this.measure();
       },
-      // Handle only metric values: queries about history and branches go only to the main run.
+      // Handle only metric results, since history and branch queries are sent only to the main run.
       onFound: (found) => {
         if (found.kind !== 'readings') return;
         this.measured = { readings: found.values, cases: found.cases };
@@ -117,7 +114,7 @@ export class ComparisonRun implements App {
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
-      // A panel's data arrives with frames, so request the current frame again to fill the newly opened panel.
+      // Panel data arrives with simulation frames, so re-request the current frame for a newly opened panel.
       this.view.client.attend({ feed: panel === 'feed', inside: panel === 'inspector' });
       this.view.settledAt = -1;
       this.store.setState({ feed: null, inside: null });
@@ -141,7 +138,6 @@ export class ComparisonRun implements App {
     return !this.failed && (this.shownAt !== this.ports.playhead() || this.view.client.intervening);
   }
 
-  /** True while an intervention tried on this run awaits its result. */
   get asked(): boolean {
     return this.answer !== null;
   }
@@ -219,16 +215,12 @@ export class ComparisonRun implements App {
     if (study) this.view.client.study(study);
   }
 
-  /**
-   * Updates this compared run's store from its worker and the main store. A new run's results are withheld until its
-   * first frame arrives.
-   */
+  /** Updates this run's store from its worker and the main store. Withholds a new run's results until its first frame. */
   publish(held: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // True unless the user has jumped back to an earlier moment and the playhead has not yet returned to where it
-    // was.
+    // False while the playhead is still before `cameFrom`, the time from which the user jumped back.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

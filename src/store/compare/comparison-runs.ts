@@ -1,7 +1,4 @@
-/**
- * Manages the runs compared side by side with the main run. They share one playhead, which waits for the slowest,
- * and an intervention applies to all or none. Each is simulated independently, exactly as it would be alone.
- */
+/** Manages side-by-side runs. They share one playhead, which waits for the slowest, and the same interventions. */
 import { isSameRun } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
@@ -28,10 +25,7 @@ export interface ComparisonRunsPorts {
 const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
   a !== null && b !== null ? Math.min(a, b) : (a ?? b);
 
-/**
- * Combines two runs' previews of upcoming events (`Outlook`), so that automatic speed follows the run with the
- * most to show.
- */
+/** Merges two runs' upcoming activity, so that automatic playback speed suits the busier run. */
 export const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
   until: Math.min(a.until, b.until),
   userOperationOpen: a.userOperationOpen || b.userOperationOpen,
@@ -90,10 +84,7 @@ export class ComparisonRuns {
     for (const compared of this.compared) compared.tick(elapsedMs);
   }
 
-  /**
-   * The 1-based numbers, space-separated, of the side-by-side runs in which this client still awaits a reply. It can
-   * send a new request only when this is empty.
-   */
+  /** The side-by-side runs in which this client still awaits a reply, as space-separated 1-based numbers. */
   waits(client: string): string {
     if (this.compared.length === 0) return '';
     const isOpen = ({ store }: App): boolean =>
@@ -110,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Offers the compared runs an intervention that had no effect on the main run. If it affects any, all runs get it; if
-   * none, calls `otherwise`. Returns false if it was not offered.
+   * Tries on the compared runs an intervention that did nothing in the main run. If it affects any, all get it;
+   * otherwise calls `otherwise`. Returns false if not tried.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;
@@ -184,7 +175,7 @@ export class ComparisonRuns {
     if (changed) this.publishRuns();
   }
 
-  /** Actions for a compared run. Mode, settings and per-run panels are its own; the rest go to the main run. */
+  /** Actions for a compared run. Mode, setting and panel actions apply to it; the rest go to the main run. */
   private actionsOf(compared: ComparisonRun): Actions {
     const { actions } = this.ports.page;
     const change = (next: Switched): void => {
@@ -202,7 +193,7 @@ export class ComparisonRuns {
     };
     return {
       ...actions,
-      // Even a read-only (locked) link allows choosing the modes to compare, though not changing settings.
+      // Allowed even on a read-only link, whose recipient may choose which modes to compare.
       setMode: (mode) => {
         const { run, parked, scenario } = compared.store.getState();
         change(switched(run, mode, parked, scenario.shown));

@@ -1,6 +1,6 @@
 /**
- * Decides how many background runs the device can afford. Browsers do not report battery saver mode, so it is
- * inferred from a low battery, the save-data flag and a halved frame rate.
+ * Decides how many background runs the device can afford. Infers power saving from battery level, the save-data flag
+ * and frame rate.
  */
 
 /** The parts of `navigator` used. The last two are Chromium-only; `getBattery` needs a secure origin. */
@@ -18,21 +18,15 @@ interface Battery {
 
 /** Default threshold of Chrome's Energy Saver. */
 const LOW_BATTERY = 0.2;
-/**
- * Frame time above which the device counts as strained: between a normal frame (17 ms) and a power-saving or
- * overloaded one (33 ms).
- */
+/** Frame time above which the device is strained: between 17 ms (60 fps) and 33 ms (30 fps). */
 const SLOW_FRAME_MS = 25;
 /** Weight of each frame in the moving average of frame time. */
 const WEIGHT = 0.1;
-/**
- * Heavy traffic threshold, in requests per simulated second. Light traffic is about 30 and uses a few percent of a
- * core.
- */
+/** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * What a device needs for a first and a second background simulation: cores under `light` and `heavy` traffic, and a
- * history of at most `operations` (about 1 KB each).
+ * Limits for one and for two background runs: minimum cores under `light` and `heavy` traffic, and maximum `operations`
+ * (1 KB each).
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },
@@ -42,10 +36,7 @@ const NEEDS = [
 export class PowerBudget {
   private readonly device: Device;
   private battery: Battery | null = null;
-  /**
-   * Average frame time. It starts as slow, so that no background run begins before the battery query has had time
-   * to finish.
-   */
+  /** Average frame time. Starts high, so that no background run begins before the battery status is known. */
   private frameMs = 2 * SLOW_FRAME_MS;
 
   constructor(device: Device) {

@@ -1,6 +1,6 @@
 /**
- * Simulates the current run in the other consistency modes in background workers, so that switching mode only swaps
- * workers. The first of these also supplies the dashboard's comparison line (`State.otherMode`).
+ * Simulates the current run in the other consistency modes in background workers, so that switching mode is instant.
+ * One of them also feeds the dashboard's comparison line.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { SECOND } from '../../engine/internal.ts';
@@ -20,18 +20,12 @@ import type { Device } from './power-budget.ts';
 const WORTH_MS = 200;
 /** Approximate operations per batch sent to the main thread. Larger batches would delay a frame. */
 const PART_OPERATIONS = 2500;
-/**
- * Animation frames kept free of other work after switching to a prefetched run: one to draw it and one to
- * rasterize it.
- */
+/** Animation frames reserved for painting after switching to a prefetched run: one to draw, one to rasterize. */
 const PAINT_FRAMES = 2;
 /** Delay before retrying a run whose code failed to download. */
 const RETRY_MS = 10_000;
 
-/**
- * Prefetch only outside the guided intro, for a single run that has not failed. Side-by-side runs need the CPU
- * cores themselves.
- */
+/** True if a single healthy run is on screen, outside the guided intro. Only then are other modes prefetched. */
 const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
   openingStep === null && comparedRuns.length === 0 && trouble === null;
 
@@ -39,10 +33,7 @@ const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
 const isDrawn = (state: State): boolean =>
   state.showOtherMode && state.lesson === null && isOneRun(state);
 
-/**
- * Whether the user is likely to switch consistency mode. On an embedded page, only after they have changed the run
- * once.
- */
+/** True if the user is likely to switch mode. In an embedded app, that requires an earlier change to the run. */
 const mayChoose = (state: State): boolean =>
   state.lock === 'none' && (!state.embedded || state.changes.done.length > 0) && isOneRun(state);
 
@@ -81,7 +72,6 @@ export class ModePrefetcher {
     return this.paintFrames-- > 0;
   }
 
-  /** Call once per animation frame. */
   tick(elapsedMs: number): void {
     const { playhead, leaving, checkpoint } = this.session;
     this.budget.frame(elapsedMs);
@@ -101,16 +91,13 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // While a new run loads, `slice` still summarizes the previous run, so ignore the mode switch that it reports.
+    // While a new run loads, `slice` still describes the old one, so ignore its mode switch.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
   }
 
-  /**
-   * Assigns a worker to each other mode that the device can afford to simulate, and advances it towards the
-   * playhead.
-   */
+  /** Advances a background worker towards the playhead for each other mode that the device can afford. */
   private work(elapsedMs: number): void {
     const { session, budget } = this;
     const state = this.store.getState();
@@ -174,8 +161,8 @@ export class ModePrefetcher {
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // The new run was not prefetched, but give it a background worker anyway: the current worker can then keep the old
-    // run, which the dashboard charts for comparison.
+    // The new run was not prefetched. Load it in a background worker anyway, so that the current worker can keep the
+    // old run for the comparison chart.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -193,8 +180,7 @@ export class ModePrefetcher {
     if (!host) return false;
     const { client } = host;
     const { watching, focus } = shown;
-    // The prefetched frame can be shown only if it is for the displayed key, and neither the event log nor the
-    // inspector is open: it lacks their data.
+    // A prefetched frame is usable only for the same key, and lacks the data for an open event log or inspector.
     const isComplete = !watching.feed && !watching.inside && focus === client.focus;
     const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);
@@ -204,7 +190,6 @@ export class ModePrefetcher {
   }
 }
 
-/** Returns undefined, disabling prefetching, if there is no device information. */
 export const createPrefetcher = (
   store: StoreApi<State>,
   session: RunSession,

@@ -10,10 +10,7 @@ import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
-/**
- * Real-time interval at which a prefetched run catches up with a moving playhead. Matches the five summaries per
- * second that a worker sends.
- */
+/** Real time between catch-ups with a moving playhead: just over the 200 ms between a worker's summaries. */
 const FOLLOW_MS = 215;
 
 type Shown = Scenario['shown'] | null;
@@ -22,7 +19,7 @@ export class PrefetchedRun {
   client: EngineClient;
   /** `died`: the worker died and was restarted. Any other non-null value means the run failed. */
   trouble: 'died' | RunFailure | null = null;
-  /** The run being prefetched. Null before `follow`, and just after this worker was swapped with the on-screen one. */
+  /** The run being prefetched. Null before `follow`, and just after a swap with the on-screen worker. */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
   private picture: Partial<PrefetchedSnapshot> = {};
@@ -97,7 +94,7 @@ export class PrefetchedRun {
     if (this.client.ask(time, true)) this.isNear = time === playhead;
   }
 
-  /** The latest summary if it also holds for `run` (no earlier intervention differs), otherwise null. */
+  /** The latest summary if it is also valid for `run` (same interventions up to then), otherwise null. */
   sliceOf(run: Run, shown: Shown): RunSummary | null {
     const { latest } = this;
     if (!latest || latest.shown !== shown) return null;
@@ -118,10 +115,7 @@ export class PrefetchedRun {
       : null;
   }
 
-  /**
-   * Takes over the worker client that was on screen before a switch to a prefetched run, along with its last
-   * summary.
-   */
+  /** After a worker swap, takes over the previously on-screen worker and its last summary. */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
     client.listener = this.listener;

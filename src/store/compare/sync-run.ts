@@ -1,13 +1,10 @@
-/**
- * Applies changes of the main run to a compared run. Interventions, topology, workload and seed are shared; the
- * mode and service settings are per run.
- */
+/** Applies the main run's changes to a compared run, except for the mode and service settings, which are per run. */
 import { STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Intervention, Run } from '../../engine/index.ts';
 
 type Settings = Run['settings'];
 
-/** Per-run settings: `asShipped` and all service settings except `serviceMicros`, which models hardware. */
+/** True for settings that compared runs do not share. `serviceMicros` is shared because it models hardware. */
 const isPerRunSetting = (path: string): boolean =>
   /^(?:asShipped$|services\.[^.]+\.(?!serviceMicros$))/.test(path);
 
@@ -44,10 +41,7 @@ const without = (
 ): readonly Intervention[] =>
   acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
 
-/**
- * Applies the main run's added and removed interventions to `own`, keeping its other ones. As in the main run, a
- * new intervention discards all later ones.
- */
+/** Applies the main run's change from `before` to `now` to `own`. A new intervention discards all later ones. */
 export function syncInterventions(
   own: readonly Intervention[],
   before: readonly Intervention[],

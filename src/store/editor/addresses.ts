@@ -2,10 +2,7 @@
 import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts';
 import type { FlowTable } from '../../engine/internal.ts';
 
-/**
- * The services that share `key`: all that have it if it is a `bank:customer` address or a multi-step payment forwards
- * it; otherwise only `id`.
- */
+/** All services that have `key`, if it is a `bank:customer` address or a payment forwards it; otherwise just `id`. */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
   const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));
   const isPassedOn = keep
@@ -51,7 +48,7 @@ export function limitsNaming(
 
 type Call = FlowTable['calls'][string];
 
-/** Applies `now` to every call in the draft's custom multi-step payment definitions. */
+/** Maps every service call in the draft's custom multi-step payments through the function `now`. */
 export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
   const each = <T>(all: Readonly<Record<string, T>>, change: (one: T) => T) =>
     Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));

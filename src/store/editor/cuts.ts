@@ -59,8 +59,8 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
 const SHAPING = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
- * After a topology edit, reassigns each predefined partition's side names to its new sides. Skips partitions that no
- * longer split the network or whose groups were customized.
+ * After a topology edit, carries each predefined partition's side names over to its new sides. Skips partitions that
+ * are customized or no longer split the network.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (SHAPING.every((list) => before[list] === after[list])) return after;
@@ -77,7 +77,7 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   return cuts.every((cut, i) => cut === after.cuts[i]) ? after : { ...after, cuts };
 }
 
-/** A new cut that isolates the first site without a cut named after it. Null if there are no links. */
+/** A new predefined partition that isolates the first site that has none yet. Null if there are no links. */
 export function newCut(draft: Scenario): NamedCut | null {
   const taken = new Set(draft.cuts.map(({ id }) => id));
   const site = draft.sites.find(

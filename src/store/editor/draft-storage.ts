@@ -1,7 +1,4 @@
-/**
- * Persists the draft across reloads while it has edits. Storage errors are ignored, since the draft is still on
- * screen and can be saved as a file.
- */
+/** Persists the edited scenario draft across reloads. Storage errors are ignored. */
 import { LIMITS } from '../../engine/index.ts';
 import type { Scenario } from '../../engine/index.ts';
 import { unfinishedDraft } from './draft.ts';
@@ -9,7 +6,7 @@ import type { Storage } from '../state/storage.ts';
 
 const KEY = 'cap-local-draft';
 
-/** Null clears the stored draft. So does a draft over the file size limit, so no stale one is restored. */
+/** Saves the draft. A null or oversized draft clears the stored one, so that no stale draft is restored. */
 export function saveScenarioDraft(storage: Storage, draft: Scenario | null): void {
   const text = draft === null ? '' : JSON.stringify(draft);
   try {

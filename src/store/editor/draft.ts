@@ -38,10 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/**
- * Names of the case study's fields from which items are dropped because they refer to something that was deleted from
- * the draft.
- */
+/** The case study's fields that lose items because those refer to something deleted from the draft. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -123,7 +120,6 @@ export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
 /** The smallest scenario that can be partitioned: two sites. */
 export const smallDraft = (): Scenario => joinedDraft('my-system', 'mumbai', ['worli', 'bkc']);
 
-/** One replica in each of three cities, with realistic latencies. */
 export const citiesDraft = (): Scenario =>
   joinedDraft('three-cities', 'india', ['mumbai', 'delhi', 'bengaluru']);
 

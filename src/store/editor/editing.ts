@@ -1,7 +1,4 @@
-/**
- * The editor's store: the draft and its undo history. The draft lives outside the app store and is persisted, so
- * closing the panel or the page loses nothing.
- */
+/** The editor's store: the draft and its undo history. It is persisted, so closing the panel or tab loses nothing. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario, Problem } from '../../engine/index.ts';
@@ -25,7 +22,7 @@ export interface Editing extends DraftRevision, Unfolded {
   readonly future: readonly DraftRevision[];
   /** The field being typed in or the site being dragged. Consecutive changes to it are one undo step. */
   readonly field: string | null;
-  /** Dependent items that the last removal also deleted. */
+  /** Counts of the dependent items that the last removal also deleted. */
   readonly took: RemovedCounts;
   /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
   readonly ran: Scenario | null;
@@ -45,10 +42,7 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly rename: (thing: DraftEntity, to: string) => void;
   readonly undo: () => void;
   readonly redo: () => void;
-  /**
-   * Records that the draft has been run, so that the editor treats it as unedited and later replaces it with the
-   * current run.
-   */
+  /** Marks the draft as having been run, so that it counts as unedited. */
   readonly run: () => void;
 }
 
@@ -135,7 +129,7 @@ function createEditor(
       foldItems();
     },
     rename: (thing, text) => {
-      // Expanded sections are keyed by service name, so keep a renamed service's section open under its new name.
+      // Expanded sections are keyed by service name, so expand the section under its new name.
       if (thing.what === 'service') opens.unfold(`services.${text}`, true);
       store.setState((now) => commit(now, null, renamed(pageOf(now), thing, text)));
     },
@@ -160,10 +154,7 @@ function createEditor(
 const editors = new WeakMap<App, Editor>();
 const alike = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/**
- * Returns the app's editor. If the draft has no edits since it was run, it is replaced by the current run,
- * including setting changes and interventions. Undo restores the old draft.
- */
+/** Returns the app's editor. An unedited draft is first replaced, undoably, by the current run. */
 export function editorOf(app: App): Editor {
   const running = draftFromRun(app.store.getState().run) ?? smallDraft();
   const known = editors.get(app);

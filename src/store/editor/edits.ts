@@ -202,8 +202,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // In a takeover's or transfer's voter list, replace a deleted host with the new leader, so that the list is never
-      // empty.
+      // In the entry's voter list, replace a deleted host with the entry's own host, so the list is never empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

@@ -9,7 +9,7 @@ export const LATENCY_KINDS = [
   'mixture',
 ] as const satisfies readonly LatencySpec['kind'][];
 
-/** Fallback in microseconds for a latency with invalid parameters. */
+/** Fallback minimum and median, in microseconds, for a latency with invalid parameters. */
 const USUAL = { least: 15_000, median: 16_000 };
 
 const delay = (micros: number): Micros => Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));

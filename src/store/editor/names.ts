@@ -22,7 +22,7 @@ export function namePath(draft: Scenario, entity: DraftEntity): string {
   return `${LISTS[entity.what]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
 }
 
-/** Renames a site and what is named after it (hosts, links, region, cuts), since users see those names together. */
+/** Renames a site, along with the hosts, links, region and cuts that are named after it. */
 function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   const after = (name: string): string =>
     `-${name}-`.replace(`-${from}-`, () => `-${to}-`).slice(1, -1);
@@ -88,7 +88,7 @@ export const isSameEntity = (a: DraftEntity, b: DraftEntity): boolean =>
   a.id === b.id &&
   (a.what !== 'wallet' || b.what !== 'wallet' || a.service === b.service);
 
-/** One undo step: the draft and its invalid pending names. */
+/** One undo step: the draft, plus any typed names that are not valid yet. */
 export interface DraftRevision {
   readonly draft: Scenario;
   readonly strays: readonly InvalidName[];

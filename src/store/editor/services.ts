@@ -52,10 +52,7 @@ function fittedClient(client: ClientSettings, { hosts, initial }: ServiceSetting
   };
 }
 
-/**
- * Restricts a workload to those of its wallets that still exist, or else moves it to the service's first wallet.
- * Null if the service has none.
- */
+/** Drops deleted wallets from a workload. If none remain, uses the service's first wallet, or returns null. */
 function fittedWorkload(
   { keys, weights, ...rest }: Workload,
   initial: ServiceSettings['initial'],
@@ -230,7 +227,7 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Renames a record's key without changing its position. Order matters, because the UI shows the first service. */
+/** Renames a record's key in place. Order matters, because the UI shows the first service. */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),

@@ -1,4 +1,4 @@
-/** Keeps a draft's strategies valid across edits. Both their paths and some values refer to entities by name. */
+/** Keeps a draft's strategies valid when entities that their settings name are renamed or removed. */
 import { MODES } from '../../engine/index.ts';
 import type { Scenario, Setting } from '../../engine/index.ts';
 import { KEYED_BY_HOST } from './service-hosts.ts';
@@ -30,8 +30,8 @@ const fieldOf = (steps: readonly string[]): string =>
   steps.findLast((step) => !/^\d+$/.test(step)) ?? '';
 
 /**
- * Maps each strategy setting to zero or more settings. A strategy left empty is removed, also from the invariants'
- * `promisedIn` lists.
+ * Replaces each strategy setting with the result of `now`. Strategies left empty are removed, as are references to
+ * them.
  */
 export function mapStrategySettings(
   draft: Scenario,
@@ -83,8 +83,8 @@ export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
 
 /**
- * Rewrites wildcard settings such as `clients.fan-*` so that they apply to the same items after `from` is renamed to
- * `to` (or removed, if null). Call it before the rename.
+ * Rewrites wildcard settings (`clients.fan-*`) to match the same items once `from` is renamed to `to`, or removed. Call
+ * before the rename.
  */
 export function keepPrefixTargets(
   draft: Scenario,
@@ -104,8 +104,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The new id now matches the wildcard. Keep the wildcard only if the item already had the same setting; otherwise
-    // list the other items one by one.
+    // The rename makes this item match the wildcard. Unless it already had this setting, expand the wildcard to exclude
+    // it.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -131,8 +131,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * The key prefixes that a setting must apply to after a key is renamed: its old prefix, if other keys still match,
-   * and the key's new name if needed.
+   * The key prefixes that setting `own` needs after the rename: `group` if keys still match it, and the new name if
+   * uncovered.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -141,7 +141,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // The setting need not be copied if the prefix that matches the key's new name already has it.
+    // Check whether the prefix that matches the key's new name already has this setting.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -188,7 +188,6 @@ const isSame = (a: unknown, b: unknown): boolean =>
     ? a.id === (b as Bag | null)?.['id']
     : JSON.stringify(a) === JSON.stringify(b);
 
-/** The item's index after the edit, or null if it was removed. */
 function indexAfterEdit(
   at: number,
   before: readonly unknown[],

@@ -8,7 +8,7 @@ export interface Unfolded {
   readonly wanted: string | null;
 }
 
-/** For top-level scenario fields without an editor section of their own: the section that contains them. */
+/** Maps each top-level scenario field that has no editor section of its own to the section that shows it. */
 const SECTIONS: Readonly<Record<string, string>> = {
   name: 'whole',
   duration: 'whole',
@@ -30,7 +30,7 @@ const isListed = (list: string): list is Listed => LISTED.some((each) => each ==
 
 const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
 
-/** Items are expanded by index, so collapse those whose index an insertion or removal has shifted. */
+/** Expansion state is stored by index, so collapse the items whose index an edit has shifted. */
 export function stillUnfolded(
   unfolded: ReadonlySet<string>,
   draft: Scenario,

@@ -1,6 +1,5 @@
 /**
- * Implements the "Show it to me" button: a worker tries random runs with an injected bug until one violates a
- * property. That run opens just before the violation, plays up to it and pauses.
+ * Searches random runs in a worker until an injected bug violates a property, then plays that run up to the violation.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -41,7 +40,7 @@ export interface BugSearch {
 
 const NOTHING: BugSearchState = { mistake: null, runs: 0, broken: false, failed: null };
 
-/** Lead-in before the violation, long enough to see the healthy state. */
+/** How long before the violation playback starts, so that the healthy state is visible first. */
 const BEFORE: Micros = 2_000_000;
 
 const isOf = ({ seed, settings }: Run, { run }: BugSearchResult): boolean =>

@@ -12,10 +12,7 @@ export class CheckerSlot {
     this.open = open;
   }
 
-  /**
-   * Starts a new worker and returns its request function. `died` is called, always asynchronously, if the worker
-   * crashes or cannot start.
-   */
+  /** Starts a new worker and returns its request function. Calls `died` asynchronously if it crashes or cannot start. */
   take(onMessage: (message: FromJudge) => void, died: () => void): CheckerChannel['ask'] {
     this.leave();
     const { turn } = this;

@@ -1,4 +1,3 @@
-/** The types of the check worker's reports, for the UI. */
 export type {
   ExplainedModelReport,
   ExplainedModelResult,

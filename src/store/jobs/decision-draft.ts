@@ -20,7 +20,7 @@ export {
 export { roundTripIn } from '../../scenario-io/round-trip-table.ts';
 export { encodeDecision } from '../../share/decision.ts';
 
-/** A pasted table with up to this many sites is imported whole; from a larger one the user selects sites. */
+/** A pasted table with up to this many sites is imported whole; otherwise the user picks the sites. */
 export const TAKEN_WHOLE = 6;
 
 export interface Draft {

@@ -1,4 +1,4 @@
-/** Runs the Decide panel's simulations (each level under each failure, and a load test) on all cores, caching results. */
+/** Runs and caches the Decide panel's simulations: each consistency level under each failure, and a load test. */
 import { createStore } from 'zustand/vanilla';
 import { DECISION_RUNS, FIRST_LOOK_RUNS, gridTask, summariseCell } from '../../engine/internal.ts';
 import type { CellSummary, DecisionInput, GridPlan, LoadPoint } from '../../engine/internal.ts';
@@ -11,10 +11,7 @@ export interface GridState {
   readonly plan: GridPlan | null;
   /** Results by consistency level and failure case; null until a cell's first run finishes. */
   readonly cells: readonly (readonly (CellSummary | null)[])[];
-  /**
-   * Number of random seeds simulated for every cell of the results table; 0 until there are enough for preliminary
-   * results, or the user stops.
-   */
+  /** Number of seeds that every cell's results cover; 0 while there are too few for preliminary results. */
   readonly runs: number;
   readonly done: number;
   readonly status: RunsStatus;
@@ -25,7 +22,7 @@ const SHOW_EVERY = 200;
 /** Cache size: the number of scenarios (one per consistency level) whose results are kept. */
 const ROWS_REMEMBERED = 24;
 
-/** A result cell's runs, with seed 1 at index 0. There may be gaps, as workers finish in any order. */
+/** One table cell's results, indexed by seed - 1. May have gaps, as workers finish in any order. */
 type Seeds = RunFigures[];
 
 function unbroken(seeds: Seeds): number {
@@ -130,7 +127,7 @@ export interface LoadState {
   readonly status: RunsStatus;
 }
 
-/** Cache key of the load test. Omits failure hours, prices and failure-grid settings, which do not affect it. */
+/** Cache key of the load test: only the inputs that affect it. */
 export const loadKeyOf = ({
   data,
   deadline,

@@ -1,7 +1,4 @@
-/**
- * Store for the space-time diagram. Its worker opens and closes with the panel and handles one request at a time,
- * so heavy traffic lowers the diagram's refresh rate without slowing the run.
- */
+/** Store for the space-time diagram. It has its own worker, so a slow diagram does not slow the run. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type {
@@ -61,9 +58,9 @@ export interface DiagramStore {
   readonly reset: () => void;
 }
 
-/** All message classes except heartbeats, which never stop. */
+/** Message classes shown by default: all except heartbeats, which would clutter the diagram. */
 const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair'];
-/** Default span. A payment in the `mumbai` scenario takes about 100 ms. */
+/** The diagram's default time span, enough for a few payments of about 100 ms each. */
 export const SPAN: Micros = 400_000;
 export const SPAN_MIN: Micros = 50_000;
 export const SPAN_MAX: Micros = 12_800_000;
@@ -104,7 +101,7 @@ export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(pl
 /** Time shown after the last activity, to include its effects. */
 const LINGERS: Micros = 1_000_000;
 
-/** End time that keeps the last activity in view after a long idle period; otherwise null. */
+/** After a long idle period, the diagram end time that keeps the last activity in view; otherwise null. */
 export function lastScene({ playhead, run, scenario, slice }: Now): Micros | null {
   const asked = slice.operations.at(-1);
   if (asked?.outcome === null) return null;
@@ -127,12 +124,9 @@ function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
 }
 
 const MOST_DEATHS = 3;
-/** Watchdog timeout. The worker reports progress many times a second, but building a diagram takes longer. */
+/** The worker counts as hung after this long without a message. Generous, since building a diagram is silent. */
 const SILENCE_MS = 10_000;
-/**
- * Cap on the pause between diagram requests. The pause grows with the last build time, so one slow build would
- * otherwise stall updates.
- */
+/** Maximum pause between diagram requests. The pause grows with the time the last diagram took. */
 const REST_MAX_MS = 800;
 
 class DiagramRequester {
@@ -200,10 +194,7 @@ class DiagramRequester {
     this.silence = setTimeout(() => this.restartWorker(), SILENCE_MS);
   }
 
-  /**
-   * Throttled refresh as the run advances. Waits twice as long as the last diagram took, so that on a small
-   * machine most CPU time goes to the run.
-   */
+  /** Refreshes the diagram as the run advances. Pauses twice as long as the last one took, to leave CPU for the run. */
   follow(): void {
     if (this.asked !== null || this.resting !== undefined) return;
     const wait = this.restsUntilMs - this.wallMs();

@@ -1,7 +1,4 @@
-/**
- * Checks user-supplied history files in a worker. The state lives outside the app store, so closing the panel
- * neither cancels a check nor discards results, and the current run is unaffected.
- */
+/** Checks user-supplied history files in a worker. Closing the panel neither cancels a check nor discards results. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { RecordedModel } from '../../engine/index.ts';
@@ -27,7 +24,7 @@ export type {
   JudgedRecord,
 } from '../../worker/check/messages.ts';
 
-/** Fractions (0..1) of the file read and of the current history's explanation. */
+/** Progress (0..1) of reading the file, and of explaining the current history's result. */
 export interface HistoryCheckProgress {
   readonly read: number;
   readonly explained: number;
@@ -40,14 +37,14 @@ export interface HistoryCheckState {
   /** True if the user cancelled, so the results are incomplete. */
   readonly stopped: boolean;
   readonly failure: CheckFailure | null;
-  /** Results in file order, limited to the first few of each verdict. */
+  /** Results in file order, keeping only the first few for each outcome (such as ok or violated). */
   readonly histories: readonly JudgedHistory[];
   readonly counts: Readonly<Record<HistoryFinding, number>>;
   /** Position of the history whose details are shown, or null to show the list. */
   readonly chosen: number | null;
   /** The history that was selected before returning to the list. */
   readonly left: number | null;
-  /** Progress of rechecking the selected history against all consistency models, or as another model. */
+  /** Progress of the selected history's detailed recheck; null if none is running. */
   readonly again: HistoryCheckProgress | null;
   /** The properties that the selected history satisfies and violates; null until known. */
   readonly promises: HistoryReport | null;
@@ -76,10 +73,7 @@ const NOTHING: HistoryCheckState = {
 };
 const BEGUN: HistoryCheckProgress = { read: 0, explained: 0 };
 
-/**
- * Runs one file request in a worker. `onEnd` gets null on success. If the worker dies, which may be unrelated to
- * the file, `again` retries once.
- */
+/** Runs one file request in a worker. `onEnd` gets null on success. If the worker dies, `again` retries once. */
 function askAbout(
   slot: CheckerSlot,
   question: FileQuestion,
@@ -182,16 +176,13 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   };
 }
 
-/** The data model that the history was last checked against. Null if the model was specified rather than inferred. */
+/** The inferred data model that the history was checked against; null if the model was specified. */
 function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
   const model = judged.kind === 'history' ? judged.judgement.model : null;
   return fits.find((each) => each === model) ?? null;
 }
 
-/**
- * Replaces a history's result and updates the counts. Keeps `fits` (the models that accept the history), which
- * only the first check computes.
- */
+/** Replaces a history's result with its recheck `again` and updates the counts. Keeps the original `fits`. */
 function replaced(
   { histories, counts }: HistoryCheckState,
   again: JudgedHistory,

@@ -27,7 +27,6 @@ export interface Measuring {
   readonly now: string | null;
   /** Partial or final results, by experiment id. */
   readonly done: Readonly<Record<string, ExperimentProgress>>;
-  /** True if the worker crashed or could not start. */
   readonly broke: boolean;
 }
 
@@ -70,7 +69,7 @@ export function createLaboratory(open: OpenTrial): Laboratory {
   return { store, measure, stop };
 }
 
-/** Of the `of` published figures, `n` match the measurements and `open` are still undecided. */
+/** Compares an experiment with its paper: `n` of `of` figures match, and `open` are still undecided. */
 export function fitting(
   { published }: Experiment,
   { measured }: ExperimentProgress,

@@ -47,8 +47,8 @@ const isSameSystem = (a: Run, b: Run): boolean =>
   (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
 
 /**
- * The results that are about the run on screen. The battery and the search both change a system's traffic, so a run
- * that either has made stands for the system that it was made from.
+ * The fault test suite (`battery`) and fault search results that apply to `run`. A run that either of them generated
+ * counts as the setup it came from.
  */
 export function resultsFor(run: Run, { battery, search }: OperateState) {
   const [tested, searched] = [
@@ -65,7 +65,7 @@ export function resultsFor(run: Run, { battery, search }: OperateState) {
   };
 }
 
-/** The pause between live reports is `REST_TIMES` times the last one's duration, clamped to `REST_MS`..`REST_MAX_MS`. */
+/** The pause between live reports is `REST_TIMES` x the last one's duration, clamped to `REST_MS`..`REST_MAX_MS`. */
 const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 
 /** Keeps the `live` incident report in sync with the run on screen. The returned cleanup also calls `stop`. */

@@ -1,7 +1,4 @@
-/**
- * A read-only preview that loops part of a scenario at a few frames per second. It saves nothing and stops when
- * closed.
- */
+/** A read-only preview that loops part of a scenario at a few frames per second. */
 import type { Micros } from '../../engine/index.ts';
 import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
@@ -20,14 +17,11 @@ export type Previewed = Pick<RunSummary, 'cuts' | 'groups' | 'flows'> &
 /** Real time between preview frames. */
 const EVERY_MS = 250;
 const PACE = 2;
-/** The preview starts `BEFORE` the first fault and loops after `LASTS`. */
+/** The preview starts this long before the first fault, and loops after `LASTS`. */
 const BEFORE: Micros = 4_000_000;
 const LASTS: Micros = 16_000_000;
 
-/**
- * Starts a preview and returns a function that stops it. If `still`, shows a single frame from after the fault
- * instead of animating.
- */
+/** Starts a preview and returns a function that stops it. If `still`, shows one frame from after the fault. */
 export function preview(
   system: SystemRecord,
   still: boolean,
@@ -56,7 +50,7 @@ export function preview(
       if (still) end();
       else time = at + EVERY_MS * 1000 * PACE < until ? at + EVERY_MS * 1000 * PACE : from;
     },
-    // On failure just stop: the sites and links remain as a static picture.
+    // On failure just stop, leaving the map as a static picture.
     onRunFailed: end,
     onTrouble: end,
   });

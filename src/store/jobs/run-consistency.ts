@@ -1,7 +1,4 @@
-/**
- * Rechecks the current run against every consistency model as it plays. Runs in a worker, throttled to a small
- * share of one core.
- */
+/** Checks the playing run against every consistency model, in a throttled worker. */
 import { convergenceStatusOf } from '../../engine/index.ts';
 import type {
   ReplicaConvergence,
@@ -18,7 +15,7 @@ import { CheckerSlot } from './checker-slot.ts';
 import { mainServiceOf, currentMode } from '../run/main-service.ts';
 import { sendOperations } from './run-file.ts';
 
-/** The pause between checks is at least `REST_MS`, and `REST_TIMES` as long as the last check. */
+/** The pause between checks is `REST_TIMES` x the last check's duration, and at least `REST_MS`. */
 const REST_MS = 1000;
 const REST_TIMES = 4;
 
@@ -29,7 +26,7 @@ export interface RunConsistencyReport {
   readonly promises: HistoryReport;
 }
 
-/** The inputs of a check. Time passing alone does not trigger a recheck. */
+/** The inputs of a consistency check. A recheck happens only when they change. */
 interface CheckInputs {
   readonly operations: readonly OperationRecord[];
   readonly copies: ReplicaConvergence;

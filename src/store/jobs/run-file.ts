@@ -8,7 +8,7 @@ import { CheckerSlot } from './checker-slot.ts';
 
 export type { WrittenFormat } from '../../worker/check/messages.ts';
 
-/** Operations posted per main-thread task; few enough not to delay a frame. */
+/** Operations sent to the worker per batch; few enough not to delay a frame. */
 const AT_ONCE = 1000;
 
 const nextTask = (): Promise<void> =>

@@ -4,10 +4,7 @@ import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/
 import type { TraceFormat, TraceNames } from '../../worker/space-time/messages.ts';
 import type { App } from '../state/app.ts';
 
-/**
- * Exports a trace of the run up to the playhead; a ShiViz log starts at `from`. `names` maps client and host ids
- * to display names. Rejects if the run cannot be replayed.
- */
+/** Exports a trace of the run up to the playhead. `from` applies only to ShiViz. Rejects if the replay fails. */
 export async function traceFile(
   app: App,
   format: TraceFormat,

@@ -1,8 +1,8 @@
 import type { OpenTrial } from '../../worker/batch/client.ts';
 
 /**
- * Starts a batch worker and returns a function that closes it, after which nothing is heard: a closed worker's last
- * message may still arrive. If the browser cannot start a worker, calls `died` and returns null.
+ * Starts a batch worker and returns a function that closes it and ignores late messages. If it cannot start, calls
+ * `died` and returns null.
  */
 export function startTrial(open: OpenTrial, ...[question, hear, died]: Parameters<OpenTrial>) {
   let isOpen = true;

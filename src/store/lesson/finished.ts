@@ -15,10 +15,7 @@ export class Finished {
     this.storage = storage;
   }
 
-  /**
-   * Call after each lesson step; marks the lesson finished on its last one. Does nothing in a classroom presentation
-   * (`talk`), which skips steps.
-   */
+  /** Marks the lesson finished if this is its last step, except in a presentation (`talk`), which skips steps. */
   record({ lesson, step, talk }: LessonProgress): void {
     if (!lesson || !NUMBERED.includes(lesson) || talk > 0 || lesson.steps[step + 1]) return;
     this.inMemory.add(lesson);

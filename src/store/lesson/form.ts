@@ -1,8 +1,7 @@
-/** Re-exports the engine's lesson helpers for the UI. None of them runs a simulation. */
+/** Lesson helpers for the UI. None of them runs a simulation. */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Run, Scenario } from '../../engine/index.ts';
 
-/** Resolves the scenario of an already validated lesson run. Throws if it is invalid. */
 export function scenarioOf(run: Run): Scenario {
   const scenario = resolveScenario(run);
   if (!scenario.ok) throw new Error(`${scenario.problem.path}: ${scenario.problem.kind}`);

@@ -1,6 +1,6 @@
 /**
- * Turns a run and a teacher's notes into a lesson. To get wrong answers for its multiple-choice questions, it replays
- * the run with other modes and partitions.
+ * Turns a run and a teacher's notes into a lesson. Wrong quiz answers come from replays with other modes and
+ * partitions.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -95,7 +95,7 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
     acts: interventions.filter((act) => act.at === at),
   }));
 
-/** Metrics that a prediction question can ask about, starting with those of the clients that act at or after `from`. */
+/** Metrics that a prediction question can ask about. Those of clients that act at or after `from` come first. */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>
     act.kind === 'invoke' && act.at >= from
@@ -123,10 +123,7 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
   return unit === 'truth' ? [true, false] : null;
 }
 
-/**
- * The run, followed by copies of it in each consistency mode and with each predefined partition in place of its first
- * cut.
- */
+/** The run, plus variants of it: one per consistency mode, and one per predefined partition replacing its first cut. */
 function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const isSwitchable = focusOf(scenario).settings.switchable === true;
   const modeRuns = isSwitchable
@@ -142,10 +139,7 @@ function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   return [run, ...modeRuns, ...cuts];
 }
 
-/**
- * Multiple-choice options for a metric, of which only one matches the true value, `values[0]`. Sorted so that their
- * order gives no hint.
- */
+/** Multiple-choice options for a metric whose true value is `values[0]`, sorted so that order gives no hint. */
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly PredictionOption[] {
   const [own = null] = values;
   const known = [...new Set([...values, ...(choicesOf(reading) ?? [])])].slice(0, OPTIONS);
@@ -171,10 +165,7 @@ interface Stretch {
   readonly hands: readonly InterventionGroup[];
 }
 
-/**
- * Splits the run into lesson steps. An intervention with a caption or a question starts a step; the others join
- * the previous step.
- */
+/** Splits the run into lesson steps, starting a new one at each intervention with a caption or question. */
 function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly Stretch[] {
   const groups = interventionGroups(run);
   const firsts = groups.filter(

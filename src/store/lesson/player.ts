@@ -1,7 +1,4 @@
-/**
- * Plays a lesson: loads each step's run, plays it to the step's end and has a worker grade it. The open lesson and step
- * are stored in the app state, and therefore in the URL.
- */
+/** Plays a lesson: loads each step's run, plays it to the step's end and has a worker grade it. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRun, isAlike, isSound, parseLesson, scenesOf } from '../../engine/index.ts';
@@ -38,10 +35,7 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talk = 0): LessonPla
 const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
-/**
- * True if this lesson step starts by itself once the previous step's intervention has played, as it explains the result
- * or prompts for the next one.
- */
+/** True if this lesson step starts automatically once the previous step's intervention has played. */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
@@ -59,10 +53,7 @@ export class Player {
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /**
-   * A learner's answer to the CAP proof exercise, received as a run in a link. Kept until the exercise is graded and it
-   * can be replayed.
-   */
+  /** A CAP proof exercise answer that came in a link, held until the exercise is graded and it can be replayed. */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -158,8 +149,8 @@ export class Player {
   }
 
   /**
-   * Plays the option at `position` in the CAP proof exercise, in the execution with or without a payment (`pays`). By
-   * default, plays one in which the option fails.
+   * Plays answer `position` of the CAP proof exercise. `pays` picks the execution with or without a payment; the
+   * default is one where the answer fails.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
@@ -320,7 +311,7 @@ export class Player {
     this.store.setState({ ...CLOSED, visit: this.now.visit }, true);
   }
 
-  /** Opens the lesson position that a link set, or closes a lesson that was left. */
+  /** Opens or closes a lesson to match the app state, which a link may have changed. */
   private syncWithApp(): void {
     const { lesson: place, run, playhead } = this.app.store.getState();
     if (place === this.place) return;
@@ -343,7 +334,7 @@ export class Player {
 
   private onAppChange(now: State, before: State): void {
     if (this.isActing) return;
-    // Deferred, because a link sets its run right after its lesson.
+    // Defer the sync, because a link sets its lesson first and its run just afterwards.
     if (now.lesson !== before.lesson) queueMicrotask(() => this.syncWithApp());
     if (now.lesson !== this.place || !this.now.lesson || this.now.unplayable) return;
     const { actions } = this.app;

@@ -13,15 +13,12 @@ import type {
   ProofWorld,
 } from '../../engine/index.ts';
 
-/**
- * The phase of a lesson step. 'waiting': for the user's intervention or prediction. 'over': the step has ended and
- * any exercise is open.
- */
+/** A lesson step's phase. 'waiting': for the user to act or predict. 'over': any exercise is now open. */
 export type Phase = 'waiting' | 'playing' | 'over';
 
 export type Unplayable =
   | { readonly kind: 'unfit'; readonly problem: Problem }
-  /** The step's prediction does not have exactly one correct option. */
+  /** Error: this lesson step's prediction question does not have exactly one correct option. */
   | { readonly kind: 'bet'; readonly step: number; readonly marked: StepResult }
   | { readonly kind: 'failed' };
 
@@ -35,7 +32,7 @@ export interface Attempt {
   readonly live: { readonly readings: LessonReadings; readonly conduct: ExerciseConduct } | null;
   /** The run and time at which the exercise's goal was met. Cleared when that run leaves the screen. */
   readonly solution: { readonly run: Run; readonly playhead: Micros } | null;
-  /** Results of trying every setting of the exercise; null until requested. */
+  /** Results of running the exercise with every possible setting; null until the user asks for them. */
   readonly cells: readonly SettingsOutcome[] | null;
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly tried: readonly number[];
@@ -50,7 +47,6 @@ export interface LessonProgress extends Attempt {
   readonly step: number;
   /** Length in minutes of the teacher's presentation that is under way; 0 if there is none. */
   readonly talk: number;
-  /** Incremented on every visit to a step. */
   readonly visit: number;
   /** Grading results of the steps simulated so far, in order. */
   readonly marks: readonly StepResult[];
@@ -82,10 +78,7 @@ export const CLOSED: LessonProgress = {
 export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined =>
   lesson?.steps[step];
 
-/**
- * False while a prediction question is unanswered or is the next step. The map must not reveal the answer during that
- * time.
- */
+/** False while the current or next lesson step has an unanswered prediction, which the map must not reveal. */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';
   return lesson?.steps[step + 1]?.bet === undefined;

@@ -15,10 +15,7 @@ interface Match {
   readonly failed: () => void;
 }
 
-/**
- * Keeps checking the user's run against the exercise's goal until the returned function is called. Sends one
- * request at a time, so slow devices check less often.
- */
+/** Repeatedly checks the user's run against the exercise's goal, until the returned function is called. */
 export function referee({
   app: { store },
   open,

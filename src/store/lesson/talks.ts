@@ -7,19 +7,13 @@ export const TALKS = [10, 20, 45] as const;
 export const builtInLesson = (id: string): Lesson | undefined =>
   LESSONS.find((lesson) => lesson.id === id);
 
-/**
- * The lessons listed for self-study. Excludes the `story` lesson, which is for presentations: self-learners have
- * already seen the guided intro.
- */
+/** The lessons listed for self-study. Excludes `story`, which repeats the guided intro for presentations. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
 /** The “Start here” lessons, which end with a recap. */
 export const BEGINNER_PATH = NUMBERED.slice(0, 3);
 
-/**
- * Rows of the teacher's presentation plan. `minutes` is a row's duration in each presentation of `TALKS`; 0 means that
- * it is skipped.
- */
+/** The teacher's presentation plan. `minutes` has one duration per length in `TALKS`; 0 skips the row. */
 export const SHEET = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },

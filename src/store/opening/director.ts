@@ -67,8 +67,7 @@ export class Director {
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // A press of Next was deferred while the worker was busy. Apply it only if the step has no prompt, where it would
-      // trigger a cut or a payment.
+      // Apply the deferred press of Next, unless the intro is now prompting: it would then trigger a cut or payment.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }

@@ -1,7 +1,4 @@
-/**
- * Extracts what has happened so far in the guided intro's run, so that its narration is true for any run. Operations
- * are identified by their client and order.
- */
+/** Extracts what has happened so far in the guided intro's run, so that the narration matches it. */
 import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { OperationFact, OpeningFacts } from '../state/state.ts';

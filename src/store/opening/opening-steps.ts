@@ -1,6 +1,6 @@
 /**
- * The guided intro as a list of steps. Each plays the simulation up to a set time, then waits for the results that
- * its caption needs, for the caption's reading time, and for any user action that it prompts for.
+ * The guided intro's steps. Each plays to a set time, then waits for its caption to be read and for any prompted
+ * action.
  */
 import type { Micros } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
@@ -20,15 +20,9 @@ export interface OpeningScriptStep {
   readonly asked: OpeningPrompt | null;
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
-  /**
-   * Simulated time that the step plays. 'same-moment' means up to where the intro's first run stopped, for its replay
-   * in the other mode.
-   */
+  /** Simulated time that this intro step plays. 'same-moment' means until where the run in the first mode stopped. */
   readonly plays: Micros | 'same-moment';
-  /**
-   * Time in ms allowed for reading the caption, counted from when the results it describes are known. Infinity waits
-   * for a button press.
-   */
+  /** Time in ms for reading the caption, once its results are known. Infinity waits for a button press. */
   readonly reads: number;
   /** An extra condition for ending the step, checked once its simulated time has been played. */
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;

@@ -1,7 +1,4 @@
-/**
- * The guided intro as a pure reducer: an event in, the next state and effects out. `Director` applies the effects.
- * Time advances only through events.
- */
+/** The guided intro as a pure reducer from state and event to next state and effects, which `Director` applies. */
 import type { Micros, Mode, Scenario } from '../../engine/index.ts';
 import { groupsOf } from '../../worker/shared/groups.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
@@ -17,10 +14,7 @@ export { ASHA_AMOUNT } from './opening-steps.ts';
 export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
 export const REWIND_MS = 600;
 
-/**
- * Extra simulated time that a step plays if the results for its caption are not known yet. Added at most
- * `MOST_EXTENSIONS` times.
- */
+/** Extra simulated time to play while the results that a caption describes are still unknown. */
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
 
@@ -43,7 +37,7 @@ export interface Opening {
   readonly extensions: number;
   readonly part: OpeningPart;
   readonly facts: OpeningFacts;
-  /** Simulated time at which the intro's first half, in the first mode, ended. */
+  /** Simulated time at which the intro's run in the first mode ended. */
   readonly sameMoment: Micros;
   /** Time of the client Asha's second payment. The replay in the other mode starts just before it. */
   readonly askedAt: Micros;
@@ -65,7 +59,7 @@ export type OpeningEvent =
   | { readonly kind: 'rule' }
   | { readonly kind: 'repair' }
   | { readonly kind: 'proceed' }
-  /** The text changed language. Restarts the guided intro if the user has not acted yet. */
+  /** The language changed. Restarts the guided intro if the user has not acted yet. */
   | { readonly kind: 'reread' }
   | { readonly kind: 'undo' };
 
@@ -138,10 +132,7 @@ export function holdsAt(opening: Opening, playhead: Micros): boolean {
   return playhead >= opening.gate;
 }
 
-/**
- * True if the cut leaves the client Asha's host in a minority of two and the client Ravi's in the majority. The
- * later narration is only true for that split.
- */
+/** True if the cut is the one the narration assumes: client Asha in a minority of two, client Ravi in the majority. */
 export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): boolean {
   const host = (client: string): string =>
     scenario.clients.find(({ id }) => id === client)?.host ?? '';
@@ -262,10 +253,7 @@ function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
   }
 }
 
-/**
- * Handles a button press in a step without a prompt: ends the caption's reading time or, with reduced motion, shows the
- * next network hop.
- */
+/** Handles Next when nothing is prompted: skips the reading time or, with reduced motion, shows the next network hop. */
 function skipAhead(opening: Opening, context: OpeningContext): OpeningTransition {
   if (context.playhead < opening.gate) {
     return { opening, effects: context.reducedMotion ? [{ kind: 'hop' }] : [] };
@@ -297,15 +285,13 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // With reduced motion, if Next was pressed before the caption's results are known, advance one network hop and wait
-    // for another press.
+    // With reduced motion, an early press of Next advances one network hop and then waits for another press.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }
     return { opening: { ...now, ...extended }, effects: [] };
   }
-  // In presenter view or with reduced motion, the step waits for a button press (which sets `screenMs` to Infinity)
-  // instead of a timer.
+  // In presenter view or with reduced motion, wait for a button press, which sets `screenMs` to Infinity.
   const led = context.led && stage.reads > 0;
   const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);

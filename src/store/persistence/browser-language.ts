@@ -1,9 +1,6 @@
 import type { Language } from '../../engine/internal.ts';
 
-/**
- * The first supported browser language, or null. The script in index.html makes the same choice, so that it can hide
- * the prerendered English page.
- */
+/** The first supported browser language, or null. Must match the inline script in index.html. */
 export function preferredLanguage(languages: readonly string[]): Language | null {
   for (const tag of languages) {
     if (/^hi-Latn/i.test(tag)) return 'hi-Latn';

@@ -31,10 +31,7 @@ export type OpenResult =
     }
   | OpenFailure;
 
-/**
- * Builds the error notice for a link or file that cannot be opened, with the problem's kind, field and parameters.
- * It adds the ids of the items involved, which users recognize better than indexes.
- */
+/** Builds the error notice for a link or file that cannot be opened, naming items by id rather than index. */
 function refusal(
   key: 'link' | 'file',
   problem: LinkProblem | Problem,
@@ -94,7 +91,6 @@ export async function openTextFile(file: TextFile): Promise<OpenResult> {
   return typeof text === 'string' ? openText(text) : text;
 }
 
-/** Reads a file as text. Fails if it is too large or unreadable. */
 export async function textOfFile(file: TextFile): Promise<string | OpenFailure> {
   if (file.size > BYTES_MAX) return refusal('file', TOO_LONG);
   try {
@@ -146,10 +142,7 @@ function asLink(file: RunFile): OpenResult {
   return { ok: true, link, doubt: { key: 'file', parameters } };
 }
 
-/**
- * Call once a link's playhead is reached. Returns a notice if the trace hash or engine revision differs from the
- * sender's, else null.
- */
+/** A notice if the trace hash or engine revision at the link's playhead differs from the sender's, else null. */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
   if (link.run.engineRevision === ENGINE_REVISION) {
     const same = link.prefixHash === null || link.prefixHash === state.slice.prefixHash;

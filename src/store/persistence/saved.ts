@@ -1,8 +1,4 @@
-/**
- * State persisted in local storage: preferences, whether the guided intro was seen, and the run and playhead as a
- * link. A run too large for a link gets its own entry, written only when the run changes. Missing or invalid data
- * is ignored.
- */
+/** State persisted in local storage: preferences, whether the intro was seen, and the run. Invalid data is ignored. */
 import type { Micros } from '../../engine/index.ts';
 import type { Language } from '../../engine/internal.ts';
 import type { State, Theme, TrafficLevel } from '../state/state.ts';
@@ -10,10 +6,7 @@ import type { Storage } from '../state/storage.ts';
 
 export const NO_STORAGE: Storage = { getItem: () => null, setItem: () => undefined };
 
-/**
- * Reads per-tab storage before shared storage, which another tab may have overwritten. Clearing an entry leaves
- * another tab's shared value alone.
- */
+/** A storage that prefers this tab's `own` entries to `shared` ones, and never clears another tab's shared value. */
 export function ownFirst(own: Storage, shared: Storage): Storage {
   return {
     getItem: (key) => own.getItem(key) || shared.getItem(key),
@@ -152,10 +145,7 @@ const PREFERENCES = [
 export const isRunUnchanged = (before: Saved, now: Saved): boolean =>
   now.fragment === before.fragment && now.playhead === before.playhead;
 
-/**
- * Three-way merge across tabs: keeps the `stored` preferences and run, except those that this tab changed between
- * `before` and `now`.
- */
+/** Three-way merge across tabs: applies this tab's changes from `before` to `now` on top of `stored`. */
 export function mergeSaved(stored: Saved, before: Saved, now: Saved): Saved {
   const unchanged = PREFERENCES.filter((choice) => now[choice] === before[choice]);
   const chosen = Object.fromEntries(unchanged.map((choice) => [choice, stored[choice]]));

@@ -9,7 +9,7 @@ import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '..
 
 export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
 
-/** How long before the sender's playhead a link starts, with the "earlier" start option. */
+/** With the "earlier" option, a shared link starts this long before the sender's playhead. */
 export const EARLIER: Micros = 3_000_000;
 
 /** Earliest start for playback: after the first election, or 0 if an intervention comes before that. */
@@ -45,10 +45,7 @@ function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
   return shown && !isSameRunPart(shown, own?.shown) ? shown : null;
 }
 
-/**
- * Builds the share link. `hash` is the run's trace hash up to `shown`, the current playhead, or null if it is not
- * known yet.
- */
+/** Builds the share link. `shown` is the playhead, and `hash` the trace hash there (null if not yet known). */
 export function offerOf(
   state: State,
   shown: Micros,

@@ -4,11 +4,9 @@ import type { Lesson } from '../../engine/index.ts';
 import { LINK_DEFAULTS } from '../../share/link.ts';
 import type { LinkContent } from '../../share/link.ts';
 
-/** Returns null if the lesson is not built in. */
 export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
   LESSONS.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
 
-/** Returns null unless the fragment names an existing step. */
 export function readShortFragment(fragment: string): LinkContent | null {
   const [, id, number] = /^([a-z]+)-(\d+)$/.exec(fragment.toLowerCase()) ?? [];
   const lesson = LESSONS.find((one) => one.id === id);

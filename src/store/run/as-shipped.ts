@@ -1,7 +1,4 @@
-/**
- * Compares a run's effective settings under our defaults and under the real systems' defaults. Lazy-loaded with
- * the panel that describes the model.
- */
+/** Compares a run's effective settings under our defaults and under the real systems' defaults. */
 import {
   AS_SHIPPED,
   UPSTREAM_DEFAULTS,
@@ -25,7 +22,7 @@ export interface DefaultsComparison {
   readonly ours: ServiceDefaults;
   readonly shipped: ServiceDefaults;
   readonly originals: readonly Original[];
-  /** Options that the scenario sets explicitly, so neither default applies. */
+  /** Options that the scenario sets explicitly, so that neither our default nor the real system's applies. */
   readonly kept: readonly UpstreamDefaultId[];
 }
 
@@ -47,7 +44,7 @@ function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
   });
 }
 
-/** One comparison per service. Empty if the run does not resolve, which never happens in the UI. */
+/** One comparison per service. Empty if the run is invalid. */
 export function compareDefaults(run: Run): readonly DefaultsComparison[] {
   const shipped = numbersOf(run, true);
   const own = asShippedExceptions(run);

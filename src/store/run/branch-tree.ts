@@ -1,7 +1,4 @@
-/**
- * Arranges a run's branches as a tree, each forking from another where they diverge. A saved branch that is just a
- * prefix of another is merged into it.
- */
+/** Arranges a run's branches as a tree. A branch that is a prefix of another is merged into it. */
 import { builtIn, isSameRunPart, sameUntil } from '../../engine/index.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
 import { mainService } from '../../worker/shared/groups.ts';
@@ -10,7 +7,7 @@ import type { Branch } from '../../worker/shared/slice-types.ts';
 export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
-  /** Ids of the saved branches merged into this node, newest first. Empty if it is on screen and never saved. */
+  /** Ids of the saved branches merged into this node, newest first. Empty for an unsaved current run. */
   readonly branches: readonly number[];
   readonly name: string | null;
   readonly run: Run;
@@ -39,10 +36,7 @@ export function divergenceTime(a: Run, b: Run): Micros {
 
 type Line = Omit<BranchNode, 'leaves' | 'number'>;
 
-/**
- * True if a saved run was only a trial of another setup (such as another mode), with no name or interventions. It is
- * not listed as a branch.
- */
+/** True if a saved run has no name or interventions and only tried another setup, so it is not listed. */
 const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   name === null &&
   run.interventions.length === 0 &&
@@ -79,7 +73,7 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   return lines;
 }
 
-/** Lists the branches so that each is below its parent, with later forks closer to it. */
+/** Orders the branches as tree rows: each comes after its parent, with later forks first. */
 export function branchTree(
   run: Run,
   frontier: Micros,
@@ -116,10 +110,7 @@ export function otherBranches(
 
 /** Interventions that are in only one of two runs, or in both at different times. */
 export interface RunDifference {
-  /**
-   * The first field, apart from the interventions, in which the runs differ, or null. If set, their interventions are
-   * not worth comparing.
-   */
+  /** The first non-intervention field in which the two runs differ, or null if there is none. */
   readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
   readonly here: readonly Intervention[];
   readonly there: readonly Intervention[];

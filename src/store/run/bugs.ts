@@ -1,7 +1,4 @@
-/**
- * Lists injectable bugs for the UI and builds the changes that enable or disable them. A bug is a run setting, so
- * links and undo cover it.
- */
+/** Lists injectable bugs and builds the setting changes that enable or disable them. */
 import {
   BUGS,
   MODES,
@@ -25,7 +22,7 @@ export interface InjectedBugGroup {
   readonly protocol: BugProtocol;
   readonly modes: readonly Mode[];
   readonly names: readonly InjectedBugName[];
-  /** The enabled bug. Null if there is none or another protocol is running. */
+  /** The enabled bug. Null if there is none, or if this group's protocol is not the one running. */
   readonly on: InjectedBugName | null;
   /** The mode to switch to when enabling one of these bugs. Null if the protocol is already running. */
   readonly rule: Mode | null;

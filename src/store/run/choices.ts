@@ -1,7 +1,4 @@
-/**
- * Maps a case study's mode or strategy options and its sliders to run settings. The active option is inferred from
- * field values, so it is found whether a link encodes it as a strategy, a mode or individual settings.
- */
+/** Maps a case study's option buttons and sliders to run settings, and infers the active option from those settings. */
 import { MODES, STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Mode, Scenario, Setting } from '../../engine/index.ts';
 import { valueAt } from '../../engine/internal.ts';
@@ -68,21 +65,16 @@ function choicesOf(
   return { slider: null, options, base, original: record?.original };
 }
 
-/** The modes or strategies offered for the service and key being displayed; possibly none. */
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/**
- * The options that are compared side by side: those of the displayed service and key, else those of the case
- * study, else the three modes.
- */
+/** The options to compare side by side: the displayed key's, else the case study's, else all modes. */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
   return choicesOf(record, ids, scenario);
 }
 
-/** The case study's sliders for the service and key being displayed. */
 export function slidersOf(record: ShownRecord, scenario: Scenario): Control[] {
   const { scenario: base, original } = record;
   const sliders = viewIn(record, scenario)?.sliders ?? record.sliders ?? [];
@@ -104,10 +96,7 @@ const pathsOf = ({ options }: Control): string[] => [
   ...new Set(options.flatMap(({ settings }) => settings.map(({ path }) => path))),
 ];
 
-/**
- * True if one of the control's options is already applied in the base scenario at `path`, so the value there may not be
- * the default.
- */
+/** True if the base scenario's value at `path` equals one that an option sets, so it may not be the default. */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
     settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
@@ -120,7 +109,7 @@ const usualValue = (control: Control, path: string): unknown =>
 const valueUnder = (control: Control, { settings }: ControlOption, path: string): unknown =>
   settings.findLast((setting) => setting.path === path)?.value ?? usualValue(control, path);
 
-/** Returns undefined if the run's settings match no option. */
+/** The option that matches the run's settings, or undefined if none does. */
 export function optionInForce(control: Control, state: Chosen): ControlOption | undefined {
   const { options } = control;
   const { run, scenario } = state;
@@ -139,8 +128,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches all current values, so look for one that is identified by a single field, such as the bug that it
-  // injects.
+  // No option matches every field, so look for one that a single field identifies, such as an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -158,15 +146,13 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the run's mode if the option names one, or if a mode left on the run would override the one in the option's
-  // strategy.
+  // Set the mode if the option names one, or if the run's old mode would override the option's strategy.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // A custom scenario that reuses a case study's controls may lack the option's strategy.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // Selecting a strategy replaces the old one, so keep the old one's values for unrelated fields as individual
-  // settings.
+  // A new strategy replaces the old one, so keep the old one's unrelated values as individual settings.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

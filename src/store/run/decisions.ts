@@ -1,7 +1,4 @@
-/**
- * A decision is a scripted timeline entry with an `id` and a person who made it (`by`). The user can disable or
- * move it through run settings.
- */
+/** A "decision" is a scripted timeline entry attributed to a person (`by`), which the user can disable or move. */
 import { writtenScenario } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
@@ -11,7 +8,7 @@ export type Decision = Scenario['timeline'][number] & { readonly id: string; rea
 const isDecision = (entry: Scenario['timeline'][number]): entry is Decision =>
   entry.id !== undefined && entry.by !== undefined;
 
-/** Includes disabled decisions. Listed in scenario order, even after one is moved. */
+/** The run's scripted decisions, including disabled ones, in scenario order. */
 export function decisionsOf(run: Run): Decision[] {
   const written = writtenScenario(run);
   return written.ok ? written.value.timeline.filter(isDecision) : [];
@@ -19,19 +16,13 @@ export function decisionsOf(run: Run): Decision[] {
 
 const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
 
-/**
- * The setting changes that reset all decisions (scripted interventions) to the defaults of the scenario and its
- * strategy.
- */
+/** The setting changes that reset all scripted timeline entries to their defaults. */
 export const resetDecisions = ({ settings }: Run): SettingChange[] =>
   settings
     .filter(({ path }) => DECISION_PATH.test(path))
     .map(({ path }) => ({ path, value: null }));
 
-/**
- * The setting change that moves or disables a decision. If the scenario or its strategy already has the requested
- * value, it just removes the run's own setting.
- */
+/** The setting change that moves or disables a timeline entry. Clears the override if `to` is the default. */
 export function changeDecision(
   run: Run,
   id: string,

@@ -7,7 +7,7 @@ export { hostsDown } from '../../worker/shared/repair-all.ts';
 export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
 
-/** True if there may be a fault to repair. If there is none after all, the repair shows a notice. */
+/** True if any link or host may have a fault to repair. */
 export const anyBroken = ({ cuts, faults }: Pick<RunSummary, 'cuts' | 'faults'>): boolean =>
   faults.blocked.length + faults.held.length > 0 ||
   [cuts, faults.hosts, faults.fibres].some((broken) => Object.keys(broken).length > 0);

@@ -1,10 +1,7 @@
 import type { Micros } from '../../engine/index.ts';
 import type { OpeningStepId } from '../state/state.ts';
 
-/**
- * The guided intro's seed, chosen so that the host `bkc` is the first leader and no request fails before the partition,
- * in any mode.
- */
+/** The guided intro's seed, chosen so that host `bkc` leads first and no request fails before the partition. */
 export const OPENING_SEED = 7;
 
 /** The leader when playback starts. The prerendered first frame shows it before anything is simulated. */
@@ -15,6 +12,6 @@ export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 
-/** True for the steps of the guided intro before its first prompt. Only the code they need is in the initial bundle. */
+/** True for the guided intro's steps before its first prompt, the only ones that the initial bundle covers. */
 export const isPrelude = (openingStep: OpeningStepId | null): boolean =>
   openingStep === 'hello' || openingStep === 'agree';

@@ -4,8 +4,8 @@ import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 /**
- * Builds the run for one cell of a case study's results table (strategy x variant). Where possible it is `base` plus
- * settings, which keeps its link short and the controls accurate.
+ * Builds the run for one strategy and variant of a case study. Prefers adding settings to `base` over a custom
+ * scenario, to keep the link short.
  */
 export function gridRun(
   record: SystemRecord,
@@ -17,12 +17,11 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // Record the base scenario, so that the next grid cell opened is built from it, not from this variant.
+    // Store the base scenario, so that the next variant opened is derived from it and not from this one.
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // Drop the variant's settings for fields that the strategy sets: the strategy must win, but settings are applied
-  // after it.
+  // Settings are applied after the strategy, so drop those of the variant that would override it.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
   // Express the mode as the run's `mode`, because a setting would override the mode toggle.

@@ -3,10 +3,9 @@ import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/
 import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 
-/** Messages of the user's operations first, then related ones, then background traffic. */
+/** Messages by relevance: those of the user's operations (`hero`), related ones, then background traffic. */
 const ORDER: readonly FlightFrame['weight'][] = ['hero', 'related', 'background'];
 
-/** Messages in flight or waiting, most relevant first. */
 export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly FlightFrame[] =>
   flights
     .filter(({ died }) => !died)

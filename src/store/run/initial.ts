@@ -1,4 +1,4 @@
-/** Initial state before the worker has replied: a fully connected, idle scenario. */
+/** The store's state before the worker first replies: an idle scenario with no faults. */
 import { ENGINE_REVISION, mumbai } from '../../engine/index.ts';
 import type { Mode, Run, Scenario, SessionStatus } from '../../engine/index.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
@@ -60,7 +60,6 @@ function restingMeters({ sites, hosts }: Scenario): Meters {
   };
 }
 
-/** The run summary before any event. The clients' phones show the wallet's initial balance. */
 export function initialSummary(scenario: Scenario): RunSummary {
   const focus = focusOf(scenario);
   return {
@@ -113,7 +112,7 @@ export function initialState(
   saved: Omit<Preferences, 'reducedMotion' | 'led'>,
   reducedMotion: boolean,
 ): State {
-  // Import only the guided intro's scenario; the other built-ins are lazy-loaded with the code that opens links.
+  // Start with the guided intro's scenario, the only built-in one that is not lazy-loaded.
   const scenario = mumbai;
   return {
     language: saved.language,

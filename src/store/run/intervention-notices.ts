@@ -2,14 +2,10 @@ import type { Intervention } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Notice } from '../state/state.ts';
 
-/** Interventions whose effect is visible on the page. All others need a notice. */
+/** Kinds of intervention whose effect is visible on screen, so they need no toast notice. */
 export type VisibleInterventionKind = 'cut' | 'heal' | 'invoke';
 const SHOWN: readonly string[] = ['cut', 'heal', 'invoke'] satisfies VisibleInterventionKind[];
 
-/**
- * True if the intervention needs a notice to describe it. That text is lazy-loaded with the panel of further
- * faults ("Break more").
- */
 export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>(
   act: Act,
 ): act is Exclude<Act, { readonly kind: VisibleInterventionKind }> => !SHOWN.includes(act.kind);

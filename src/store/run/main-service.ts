@@ -21,7 +21,7 @@ export function mainServiceOf(scenario: Scenario): {
 
 export const OPENING_SECOND_MODE: Mode = 'ap';
 
-/** The mode at the playhead: the run's own, unless an intervention has switched it. */
+/** The mode in effect at the playhead: the last one switched to mid-run, else the starting mode. */
 export const currentMode = ({ mode, slice }: Pick<State, 'mode' | 'slice'>): Mode =>
   slice.switched ?? mode;
 
@@ -41,6 +41,6 @@ export function overridden(scenario: Scenario): readonly ModeField[] {
   return (['read', 'write', 'quorum'] as const).filter((field) => own[field] !== preset[field]);
 }
 
-/** True if the mode's levels should be shown: they are user-chosen or overridden by the service. */
+/** True if read and write levels should be displayed: the user chooses them or the service overrides them. */
 export const hasNumbers = (scenario: Scenario, mode: Mode): boolean =>
   isTuned(mode) || (modePreset(mode).numbers === 'fixed' && overridden(scenario).length > 0);

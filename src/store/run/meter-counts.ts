@@ -6,9 +6,9 @@ import { RunningCount } from './running-count.ts';
 
 /** Counts of completed operations from one site to one replica. */
 export interface RequestCounts extends Pick<OperationRecord, 'place' | 'service' | 'replica'> {
-  /** History index of the first such operation. */
+  /** Index in the operation history of the first operation counted. */
   first: number;
-  /** The client, or null if there were several. */
+  /** The client that sent the operations, or null if several did. */
   client: ClientId | null;
   answered: number;
   closed: number;
@@ -44,7 +44,7 @@ class RequestCounter {
  */
 const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 
-/** Counts since the active cut began (all-time if there is none), in order of first operation. */
+/** Counts requests per site and replica since the current link cut began, or for the whole run if none. */
 export function requestsSinceCut({
   operations,
   cutSince,

@@ -4,7 +4,7 @@ import { slowMotionFactor } from './pace.ts';
 import type { RunSession } from './session.ts';
 import type { State } from '../state/state.ts';
 
-/** Ends the viewing of an earlier time and restores the playhead. False if none was being viewed. */
+/** Returns the playhead from the earlier time shown to explain a violation. False if none is shown. */
 export function leaveMoment(store: StoreApi<State>, session: RunSession): boolean {
   const { moment, cameFrom } = store.getState();
   if (!moment) return false;
@@ -15,14 +15,14 @@ export function leaveMoment(store: StoreApi<State>, session: RunSession): boolea
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** After seeking back, the user can return to where they were. This clears that return point whenever the run changes. */
+/** Clears `cameFrom`, the playhead to return to after seeking back, whenever the run changes. */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/** Clears the saved return point of a backward seek once playback reaches it again. */
+/** Clears `cameFrom`, the playhead saved before seeking back, once playback reaches it again. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 

@@ -8,10 +8,10 @@ export interface TunableValues {
   readonly customers: number;
 }
 
-/** Cache per run, since every timeline update needs these values and runs are immutable. */
+/** A cache: every timeline update needs these values, and a run never changes. */
 const known = new WeakMap<Run, TunableValues>();
 
-/** Returns null if the run does not resolve, which never happens in the UI. */
+/** Returns null if the run's scenario is invalid, which never happens in the UI. */
 export function tunableValues(run: Run): TunableValues | null {
   const cached = known.get(run);
   if (cached) return cached;

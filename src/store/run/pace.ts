@@ -1,7 +1,6 @@
 /**
- * Controls playback speed. Automatic speed shows the user's operations in slow motion, slows down after a cut, repair
- * or mode change (unless there is background traffic), and fast-forwards idle time until just before the next message.
- * It only reads what the worker has already simulated.
+ * Automatic playback speed: slow motion for the user's operations and after a cut, repair or mode change (unless there
+ * is background traffic), and fast-forward while idle.
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/shared/messages.ts';
@@ -35,16 +34,12 @@ export interface PaceInput extends Tempo {
   readonly changedAt: Micros | null;
 }
 
-/** Pacing parameters derived from the scenario alone. */
 export interface Tempo {
   /** The playback speed at which a median network hop takes half a real second. */
   readonly handFactor: number;
   /** True if clients have workloads, so there are no idle periods. */
   readonly busy: boolean;
-  /**
-   * True if requests take seconds, waiting for other services or for blocks, and so are too long to play in slow
-   * motion.
-   */
+  /** True if requests take seconds (waiting for other services or blocks), too long for slow motion. */
   readonly patient?: boolean;
 }
 
@@ -108,7 +103,7 @@ export function lastChange(
     .reduce<Micros | null>((last, intervention) => Math.max(last ?? 0, intervention.at), null);
 }
 
-/** The automatic playback speed, before ramping and fast-forwarding of idle time are applied. */
+/** The target playback speed, before smoothing and fast-forwarding are applied. */
 function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   const { outlook, changedAt, playhead } = input;
   if (input.patient && !input.busy && outlook?.userOperationOpen && !outlook.userMessageInFlight) {
@@ -124,8 +119,8 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
 }
 
 /**
- * Fast-forwards an idle period that would take too long at speed `factor`. The speed is fixed at the period's start: if
- * recomputed from the time left, it would keep falling and never finish.
+ * Fast-forwards a long idle period at a constant speed. A speed recomputed from the time left would keep falling and
+ * never reach the end.
  */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;
@@ -147,8 +142,7 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextUserMoment ?? null;
-  // Speeding up is gradual. Slowing down is gradual before an upcoming message, but immediate after an
-  // intervention.
+  // Speed up gradually. Brake gradually before a user's message, but at once after an intervention.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

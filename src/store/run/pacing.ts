@@ -5,17 +5,14 @@ import { STANDING, lastChange, nextPace, modeAndSettingsKey, tempoOf } from './p
 import type { Pace, Tempo } from './pace.ts';
 import type { Speed } from '../state/state.ts';
 
-/** Maximum playable time, which bounds memory use. */
+/** The latest simulated time that can be played. The limit bounds memory use. */
 export const RUN_END: Micros = LIMITS.played;
-/** A longer gap between ticks means a hidden tab or a stall, and does not advance playback. */
+/** Animation frames further apart than this (a hidden tab, a stall) do not advance playback. */
 export const GAP_MS = 500;
-/** Minimum simulated time per press in step-by-step playback: about one network hop between two Mumbai sites. */
+/** Minimum advance per button press in step-by-step playback: about one network hop within Mumbai. */
 const STEP: Micros = 18_000;
 
-/**
- * The time to jump to in step-by-step playback, at most `gate`. Events less than one network hop apart are shown
- * in a single jump.
- */
+/** The next time in step-by-step playback: the `next` event, at least `STEP` ahead but never past `gate`. */
 export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
   Math.min(gate, Math.max(next, playhead + STEP));
 
@@ -71,8 +68,7 @@ export class Pacing {
     const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
     // Cached, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.of !== scenario) this.tempo = { of: scenario, ...tempoOf(scenario) };
-    // With background traffic, skip the slow motion after a change, because the dashboard would get too few
-    // requests to show its effect.
+    // With background traffic, skip slow motion after a change: too few requests would finish to show its effect.
     const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     this.pace = nextPace(this.pace, { playhead, outlook, changedAt, ...this.tempo }, this.owedMs);

@@ -1,7 +1,4 @@
-/**
- * An intervention that the worker has not acknowledged. If the worker dies, it is resent once, when the new worker has
- * reached the same playhead.
- */
+/** Resends an unacknowledged intervention once if the worker dies, when the new worker reaches its time. */
 import type { Micros } from '../../engine/index.ts';
 
 interface PendingAction {

@@ -1,7 +1,4 @@
-/**
- * A seek that has not reached its target time yet. State updates are buffered until it does, so that the screen stays
- * consistent.
- */
+/** A seek still in progress. It buffers state updates until it ends, to keep the screen consistent. */
 import type { Micros } from '../../engine/index.ts';
 import type { Metrics, State } from '../state/state.ts';
 
@@ -11,10 +8,9 @@ const SLOW_SEEK_MS = 300;
 export class PendingSeek {
   /** The target time. Null accepts the first frame that arrives. */
   readonly to: Micros | null;
-  /** True if seeking into a different run, which needs both a frame and a summary to finish. */
+  /** True if the seek loads a different run. It then waits for that run's summary as well as a frame. */
   readonly anew: boolean;
   held: Partial<State> = {};
-  /** Metrics of the replay so far. */
   replayed: Metrics | null = null;
   private ms = 0;
 
@@ -28,9 +24,7 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /**
-   * The replay's progress, for the store. Uses the on-screen scenario (`shown`) unless the seek has buffered a new one.
-   */
+  /** Pairs the replay's metrics so far with its scenario: the one being loaded, or else `shown`. */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }
@@ -39,7 +33,6 @@ export class PendingSeek {
     this.held = { ...this.held, ...parts };
   }
 
-  /** Adds elapsed real time. Returns true once the seek is slow enough to report. */
   tick(elapsedMs: number): boolean {
     this.ms += elapsedMs;
     return this.ms >= SLOW_SEEK_MS;

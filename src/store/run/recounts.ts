@@ -39,8 +39,8 @@ export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
 /**
- * The violation to highlight: the latest caused by a user-driven client, else the first since the last network
- * change, else the run's first.
+ * The violation to highlight: the latest by a user-driven client, else the first since the last network change, else
+ * the first.
  */
 export function leadingViolation({
   violations,
@@ -82,7 +82,6 @@ class Witnesses {
 
 const witnesses = new RunningCount<Witnesses>();
 
-/** The operations needed to describe a violation, in history order. */
 export function witnessesOf(violation: FoundViolation, operations: Operations): Operations {
   const { positions } = witnesses.of(
     operations,

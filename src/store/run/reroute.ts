@@ -9,7 +9,6 @@ interface Route {
   readonly micros: Micros;
 }
 
-/** The fastest route between two sites over uncut links, or null. */
 function quickest(
   scenario: Scenario,
   cut: ReadonlySet<string>,
@@ -37,7 +36,7 @@ function quickest(
   return best.get(to) ?? null;
 }
 
-/** Finds one more link whose cut would complete a predefined partition, and the side it would isolate. */
+/** Finds a link whose cut would complete a predefined partition, and the side that it would cut off. */
 function oneMore(
   scenario: Scenario,
   cut: ReadonlySet<string>,
@@ -51,7 +50,7 @@ function oneMore(
   return null;
 }
 
-/** The notice for the links just cut. Null if the cut caused a partition or no detour. */
+/** The notice that traffic now detours around the cut `fibres`. Null if there is a partition or no detour. */
 export function rerouteNotice(
   scenario: Scenario,
   before: readonly string[],

@@ -11,11 +11,10 @@ export { changeUndone, undoneNotice } from './undone.ts';
 export interface SubmittedIntervention {
   readonly intervention: UntimedIntervention | null;
   readonly cuts: readonly string[];
-  /** True if the intervention was made after seeking back, before the furthest time played. */
+  /** True if the user had seeked back before making the intervention. */
   readonly inPast: boolean;
 }
 
-/** The notice for an applied intervention, or null if its effect is visible without one. */
 export function interventionNotice(
   { intervention, cuts }: SubmittedIntervention,
   interventions: readonly Intervention[],

@@ -1,7 +1,4 @@
-/**
- * The main thread's view of a worker's run: the latest frame, the preview of upcoming events, and state sent alongside
- * frames. The main run and each compared run have one.
- */
+/** The main thread's copy of a run that a worker simulates: its latest frame, upcoming events and state. */
 import { EngineClient } from '../../worker/client/client.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
@@ -21,7 +18,7 @@ export interface ViewPorts extends Pick<
   readonly onProgress?: () => void;
 }
 
-/** A run summary, with the run and the displayed service and key that it describes. */
+/** A run summary (`slice`), with the run and the service and key (`shown`) that it describes. */
 export interface SliceOfRun {
   readonly run: Run;
   readonly shown: Scenario['shown'] | null;
@@ -44,7 +41,7 @@ export class RunView {
   readonly frames = new Frames();
   /** The worker's preview of upcoming events, or null while unknown. */
   outlook: Outlook | null = null;
-  /** The time for which all state has been received; -1 if none. */
+  /** The simulated time for which the worker has sent all state; -1 if none. */
   settledAt: Micros = -1;
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
   outdated = false;
@@ -53,7 +50,6 @@ export class RunView {
   reached: Micros = 0;
   /** The last summary received, even if it is not on screen yet. */
   latest: SliceOfRun | null = null;
-  /** State received since the last `takeNews`, or null. */
   private news: Partial<State> | null = null;
   private readonly ports: ViewPorts;
 
@@ -72,8 +68,7 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Show the replay's partial metrics only if the run has changed; after a plain forward seek the charts are
-        // still valid.
+        // Show partial metrics only when replaying a changed run. In a plain seek the charts remain valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -86,14 +81,13 @@ export class RunView {
     this.client = new EngineClient(openChannel, this.listener);
   }
 
-  /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
   get previousCheckpoint(): RunCheckpoint | null {
     return this.client.previousCheckpoint ?? this.outgoing;
   }
 
   /**
-   * Swaps in a worker `client` that has already simulated the next run, showing its `snapshot` at once if given. Pauses
-   * the previous client, which needs a new listener from the caller.
+   * Switches to a `client` that has prefetched the next run, showing `snapshot` at once if given. The old client is
+   * paused, and the caller must give it a new listener.
    */
   switchTo(
     client: EngineClient,
@@ -119,10 +113,7 @@ export class RunView {
     return this.news !== null;
   }
 
-  /**
-   * Returns and clears the state received since the last call. State that arrives during a seek is held until it
-   * ends.
-   */
+  /** Returns and clears the state updates received from the worker. During a seek they are held back. */
   takeNews(): Partial<State> {
     const { news } = this;
     this.news = null;
@@ -138,11 +129,11 @@ export class RunView {
   lead(to: Micros | null, anew: boolean): void {
     this.seek = new PendingSeek(to, anew);
     this.reached = 0;
-    // Discard unpublished state of the previous run.
+    // Discard the previous run's state updates that have not reached the store.
     if (anew) this.news = null;
   }
 
-  /** Seeks within the same run. If that is still loading, its scenario stays held: the worker sends it only once. */
+  /** Seeks within the same run. Carries over any buffered scenario, since the worker sends it only once. */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};
     this.lead(to, anew);

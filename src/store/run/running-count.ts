@@ -1,6 +1,6 @@
 /**
- * Incremental counting over a growing history. Summaries arrive five times a second with up to 300,000 operations,
- * about a hundred of them new, so only new and previously open ones are visited.
+ * Counts a growing history incrementally, visiting only new and unfinished operations: up to 300,000 arrive five times
+ * a second, but only about 100 are new.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 
@@ -56,14 +56,13 @@ class CounterCursor<C extends HistoryCounter> {
   }
 }
 
-/** Keeps one incremental counter per operation history, as several runs may be shown at once. */
 export class RunningCount<C extends HistoryCounter> {
   /** Counters keyed by their history's first operation, which is a different object in each run. */
   private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**
-   * Returns a counter updated to these operations; read it at once, since the next call mutates it. Calls `create`
-   * if the history is different or was rewound, or the old counter no longer `fits`.
+   * Returns a counter updated to `operations`; the next call mutates it. Calls `create` if the history was replaced or
+   * rewound, or `fits` rejects the old counter.
    */
   of(operations: Operations, create: () => C, fits: (counter: C) => boolean = () => true): C {
     const [first] = operations;

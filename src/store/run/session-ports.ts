@@ -8,7 +8,7 @@ export interface Limits {
   readonly hold: boolean;
   /** True if a compared run has not reached the playhead, so playback must wait. */
   readonly behind?: boolean;
-  /** Combines this run's preview of upcoming events with those of the compared runs. */
+  /** Merges this run's upcoming events (`own`) with those of the runs shown beside it. */
   readonly ahead?: (own: Outlook) => Outlook;
 }
 
@@ -18,14 +18,13 @@ export interface LoadOptions {
   readonly rewindMs?: number;
   /** If true and no run is shown yet, hide the metrics until this one has loaded. */
   readonly blank?: boolean;
-  /** The furthest time already played. Defaults to the playhead. */
+  /** The furthest simulated time already played in the run. Defaults to the playhead. */
   readonly frontier?: Micros;
   readonly undone?: RunCheckpoint['undone'];
 }
 
 export interface Reports {
   readonly onRefusal: (refusal: InterventionRefusal) => void;
-  /** Called after an intervention, undo or redo is applied. */
   readonly onIntervened: () => void;
   /** Called when another run starts loading. Pending interventions on the old run get no reply. */
   readonly onLoad: () => void;

@@ -1,7 +1,4 @@
-/**
- * Manages the on-screen run: its checkpoint, playhead, speed and worker. It does not depend on the guided intro, which
- * controls playback through `Limits`.
- */
+/** Manages the run on screen: its checkpoint, playhead, speed and worker. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { saveBranch } from '../../worker/shared/branches.ts';
@@ -30,7 +27,7 @@ import { checkpointState } from './checkpoint-state.ts';
 import { closedBy, watchedBy } from './watched.ts';
 import type { PendingSeek } from './pending-seek.ts';
 
-/** Limits store commits to five per second during playback, including event-driven ones. */
+/** Interval between periodic store updates: just over 200 ms, to stay under five per second. */
 const COMMIT_MS = 215;
 
 export class RunSession {
@@ -41,19 +38,16 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** The time limit of a `hop` (jump to the next event) that is waiting for the worker, or null if none is. */
+  /** If a `hop` (jump to the next event) is waiting for the worker, the time it must not pass. Else null. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
-  /**
-   * Receives the results of worker queries. Set by the timeline navigation code (time-machine.ts) once it is
-   * loaded.
-   */
+  /** Receives the results of worker queries. Set by time-machine.ts once that is loaded. */
   onFound: ((found: RunQueryResult) => void) | null = null;
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
-  /** `fresh` is the run of last resort, shown when a run fails and no earlier run is left to restore. */
+  /** The `fresh` parameter supplies the run to show if the current run and all earlier ones fail. */
   constructor(
     store: StoreApi<State>,
     openChannel: OpenChannel,
@@ -95,7 +89,7 @@ export class RunSession {
     return this.client.checkpoint;
   }
 
-  /** True if the store's summary is current for the playhead. */
+  /** True if the run summary in the store is up to date with the playhead. */
   get settled(): boolean {
     return (
       !this.busy && this.view.settledAt === this.playhead && this.frame?.time === this.playhead
@@ -143,7 +137,7 @@ export class RunSession {
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /** Falls back to an earlier run after a failure, trying each once. With none left, reports a crash. */
+  /** After a failure, loads the next earlier run not yet tried. Reports a crash if none is left. */
   private fallBack(detail: string, why: RunFailure): void {
     const next = this.fallbacks.next();
     if (!next) {
@@ -196,7 +190,6 @@ export class RunSession {
     return true;
   }
 
-  /** True while an intervention awaits the worker's reply. Replacing the run now would lose it. */
   get intervening(): boolean {
     return this.client.intervening;
   }
@@ -222,7 +215,7 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** The run being replaced while another loads (`run` is null if there is none). Null if no run is loading. */
+  /** While a run is loading, holds the run that it replaces (null for the first). Otherwise null. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }
@@ -242,20 +235,14 @@ export class RunSession {
     this.commit({ replaying: null });
   }
 
-  /**
-   * Seeks to another time of the run and pauses. When going back, remembers the furthest playhead as the point to
-   * return to.
-   */
+  /** Seeks to `time` and pauses. When seeking back, saves the point to return to in `cameFrom`. */
   look(time: Micros): void {
     const from = Math.max(this.playhead, this.store.getState().cameFrom ?? 0);
     this.store.setState({ playing: false, cameFrom: time < from ? from : null });
     this.seek(time);
   }
 
-  /**
-   * Tells the worker which extra data to send with frames. Call when the open panel changes or step-by-step
-   * playback is toggled.
-   */
+  /** Tells the worker which extra data to send. Call when the open panel or step-by-step playback changes. */
   attend(state: State): void {
     const watching = watchedBy(state);
     this.client.attend(watching);
@@ -268,7 +255,7 @@ export class RunSession {
     if ((feed && !watching.feed) || (inside && !watching.inside)) this.store.setState(closed);
   }
 
-  /** Selects the service and key shown by the map, client cards and verdict, without changing the run. */
+  /** Selects which service and key the UI displays, without changing the run. */
   lookAt(shown: Scenario['shown'] | null): void {
     const scenario = withFocus(this.store.getState().scenario, shown);
     this.client.lookAt(shown);
@@ -283,7 +270,7 @@ export class RunSession {
 
   /** Call once per animation frame. */
   tick(elapsedMs: number, limits: Limits): void {
-    // Skip the watchdog: with no run loaded, the worker is not expected to reply.
+    // With no run loaded the worker owes no reply, so do not check it for a timeout.
     if (!this.checkpoint) return;
     this.client.watch(elapsedMs);
     this.rewind(elapsedMs);
@@ -323,7 +310,7 @@ export class RunSession {
   private advance({ gate: asked, hold, ahead }: Limits): void {
     const { playing, scenario, stopAt, lesson } = this.store.getState();
     const gate = stopAt ?? asked;
-    // Do not advance without the worker's preview of upcoming events (`outlook`), which determines the playback speed.
+    // Playback speed depends on the upcoming events (`outlook`), so wait until the worker has sent them.
     if (!playing || hold || this.view.seek || !this.view.outlook || this.time >= gate) return;
     const moved = this.pacing.advance({
       playhead: this.playhead,

@@ -1,4 +1,4 @@
-/** Short scripted runs on the playground map, as used by the glossary. Helpers take times in seconds. */
+/** Short scripted example runs for the glossary. The helpers take times in seconds. */
 import { ENGINE_REVISION } from '../../engine/index.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
 import { encodeLink } from '../../share/link.ts';
@@ -17,7 +17,7 @@ export interface SmallRun {
 
 export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
 
-/** Builds a run on the Mumbai map, with a ₹600 wallet and the site BKC as leader. `settings` are keyed by path. */
+/** Builds a run on the Mumbai map: a ₹600 wallet, with the leader at site BKC. `settings` are keyed by path. */
 export const mumbaiRun = (
   mode: Mode,
   interventions: Intervention[],
@@ -44,7 +44,7 @@ export const read = (at: number, client: string): Intervention => ({
   act: { kind: 'check', key: 'wallet' },
 });
 
-/** Opens and plays the run, with `caption` over the map. Back returns to the previous screen. */
+/** Opens and plays the run, with `caption` over the map. The browser's Back leaves it. */
 export function openSmallRun({ actions }: App, small: SmallRun, caption: string): void {
   const { run, from = CURTAIN, panel, branches = [] } = small;
   const link = encodeLink({ run, playhead: from, branches });

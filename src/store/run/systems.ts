@@ -1,4 +1,4 @@
-/** Names of the built-in scenarios, in the order that links index them. */
+/** Names of the built-in scenarios. Share links refer to them by index, so the order matters. */
 import { BUILT_IN } from '../../engine/index.ts';
 
 export const BUILT_IN_NAMES: readonly string[] = BUILT_IN.map(({ name }) => name);

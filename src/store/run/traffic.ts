@@ -1,7 +1,4 @@
-/**
- * Background traffic levels. Traffic is a run setting rather than part of a built-in scenario, so that links and saved
- * runs keep their level.
- */
+/** Background traffic levels. The level is a run setting, so that links and saved runs keep it. */
 import type { Run, Scenario } from '../../engine/index.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { SettingChange, TrafficLevel } from '../state/state.ts';
@@ -13,12 +10,11 @@ export const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 
 const SIZE = 'crowd.size';
 
 /**
- * A larger starting balance for heavy traffic, which would empty the busiest default wallet in 100 s. Declined payments
- * would then leave no write latency to measure.
+ * Starting balance under heavy traffic, which would drain a default wallet in 100 s and leave no successful writes to
+ * measure.
  */
 const HEAVY_BALANCE = 500_000;
 
-/** Adds the playground's default light traffic to a fresh run. Other runs are unchanged. */
 export function withLightTraffic(run: Run): Run {
   if (!isPlayground(run)) return run;
   return { ...run, settings: [{ path: SIZE, value: CLIENTS.light }] };

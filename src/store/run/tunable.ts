@@ -33,8 +33,8 @@ export interface ModeValues {
 }
 
 /**
- * Where a value comes from: the mode's preset (`rule`), the real systems' defaults (`shipped`), the scenario
- * (`service`) or the user (`hand`).
+ * A value's source: the mode (`rule`), a real system's default (`shipped`), the scenario (`service`) or the user
+ * (`hand`).
  */
 export type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
@@ -42,10 +42,7 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /**
-   * `mode` is the run's current mode. The panel shows the values of the mode `rule`, and editing one switches the run
-   * to that mode.
-   */
+  /** `mode` is the run's mode; `rule` is the mode whose values are shown. Editing one switches to `rule`. */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
@@ -67,10 +64,7 @@ export interface ClientTimeouts {
   readonly byHand: boolean;
 }
 
-/**
- * `focus` selects the service if there are several. Returns null if the run does not resolve, which never happens
- * in the UI.
- */
+/** `focus` selects the service. Returns null if the run's scenario is invalid, which never happens in the UI. */
 export function tunableOf(
   run: Run,
   parked: Run['settings'],
@@ -138,7 +132,6 @@ function valuesOf(scenario: Scenario, id: string): ModeValues {
   };
 }
 
-/** The key that the user-driven clients use, or else the service's first key. */
 function phoneKey(scenario: Scenario, service: string): string {
   const phone = scenario.clients.find((client) => client.service === service && client.key);
   return phone?.key ?? Object.keys(scenario.services[service]?.initial ?? {})[0] ?? '';
@@ -163,7 +156,7 @@ const BY_REGION: readonly ConsistencyLevelName[] = [
 ];
 const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
-/** The consistency levels that are meaningful for this placement, plus those currently set. */
+/** The consistency levels that suit the number and regions of the replicas, plus those in `inForce`. */
 function levelsFor(
   { copies }: QuorumAnalysis,
   inForce: readonly (ConsistencyLevelName | number)[],
@@ -213,8 +206,8 @@ export function changeOf<F extends ModeField>(
 }
 
 /**
- * Sets the read or write level. Choosing a serial (Paxos) level sets both levels and strict quorums; leaving it changes
- * the other level to its non-serial equivalent.
+ * Sets the read or write level. Paxos (SERIAL) applies to both levels or neither, so entering or leaving it changes the
+ * other level too. It also forces strict quorums.
  */
 export function levelChanges(
   tunable: Tunable,

@@ -1,6 +1,6 @@
 /**
- * Applies Tunable mode's options as run settings, so that links carry them. Covers setting and resetting them, and
- * putting them aside ("parking") while another mode is active.
+ * Stores Tunable mode's options as run settings, so that links carry them, and sets them aside (`parked`) in other
+ * modes.
  */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
@@ -23,10 +23,7 @@ export const MODE_FIELDS = [
 ] as const;
 export type ModeField = (typeof MODE_FIELDS)[number];
 
-/**
- * Fields for a key's replica count, overall or per region. They describe the deployment rather than the mode, so
- * they survive a mode change.
- */
+/** The fields for the replica count, overall or per region. Unlike mode fields, they survive a mode change. */
 export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
 export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 
@@ -52,10 +49,7 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
-/**
- * When the user turns off an injected bug, also removes it from a custom scenario's definition, where it would
- * otherwise stay active.
- */
+/** Deletes the injected bugs that `changes` turn off from a custom scenario, where they would stay active. */
 function withoutBugs(
   scenario: Run['scenario'],
   changes: readonly SettingChange[],
@@ -77,8 +71,8 @@ function withoutBugs(
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
- * When the user turns off a circuit breaker, capacity or rate limit, deletes it from a custom scenario, because no
- * value means "off".
+ * Deletes from a custom scenario each circuit breaker, capacity or rate limit that `changes` turn off, since only
+ * absence means "off".
  */
 function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
@@ -104,12 +98,12 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
-/** One-entry cache: the current run is resolved for each prefetched mode and again on selection. */
+/** Caches the last run's resolved scenario, which is needed for each mode prefetched or selected. */
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run in another mode. Tunable mode's settings are saved in `parked` on leaving it, since they could make
- * AP reject requests, and restored on returning.
+ * Returns the run in `mode`. Tunable mode's settings could make AP reject requests, so they move to `parked` until
+ * Tunable is selected again.
  */
 export function switched(
   before: Run,
@@ -135,7 +129,6 @@ export function switched(
   return { run: { ...run, mode, settings: [...rest, ...parked] }, parked: [] };
 }
 
-/** Applies setting changes, first switching the displayed service to `mode` if one is given. */
 export function tuned(
   { run, parked }: Switched,
   changes: readonly SettingChange[],

@@ -20,7 +20,7 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
 
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
   const [act] = interventions;
-  // If several interventions were undone together, the notice calls them a repair only if all were repairs.
+  // Describe several undone interventions as a repair (`mend`) only if every one was a repair.
   if (interventions.length !== 1 || !act) {
     const kind = interventions.every((one) => REPAIR_KINDS.has(one.kind)) ? 'mend' : 'together';
     return { key: 'undone', parameters: { kind }, action: 'redo' };

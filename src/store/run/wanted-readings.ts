@@ -1,12 +1,9 @@
-/**
- * Tracks the named metrics (`Reading`) that mounted components subscribe to, and when to request them from the
- * worker.
- */
+/** Tracks which metrics (`Reading`) components subscribe to, and when to request them from the worker. */
 import type { Micros } from '../../engine/index.ts';
 import type { RunQuery } from '../../worker/shared/messages.ts';
 import type { State, TimelineRequest } from '../state/state.ts';
 
-/** Minimum wall-clock time between requests during playback. */
+/** Minimum wall-clock microseconds between metric requests to the worker during playback. */
 const WHILE_PLAYING: Micros = 500_000;
 
 export class WantedReadings {
@@ -28,7 +25,7 @@ export class WantedReadings {
     this.askedAt = null;
   }
 
-  /** The query to send now, or null. Throttled during playback; immediate when paused. */
+  /** The metrics query that is due, or null. Throttled during playback; immediate when paused. */
   due({
     playhead,
     playing,

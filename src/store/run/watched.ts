@@ -1,6 +1,6 @@
 import type { State } from '../state/state.ts';
 
-/** True if the guided intro advances one network hop per button press, by user choice or for reduced motion. */
+/** True if the guided intro advances one network hop per button press, as it does with reduced motion. */
 export const isHopByHop = ({ openingStep, reducedMotion }: State): boolean =>
   openingStep !== null && reducedMotion;
 

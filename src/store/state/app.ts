@@ -1,7 +1,4 @@
-/**
- * The app's interface to the UI: a vanilla store, its actions, and a frame stream that renderers read without
- * going through the store. React uses `useStore(app.store, state => state.openingStep)` and `app.actions.pay(...)`.
- */
+/** The app's interface to the UI: a store, its actions, and a frame stream that bypasses the store. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../../worker/shared/frame.ts';
 import type { Storage } from './storage.ts';
@@ -14,7 +11,6 @@ export interface App {
   readonly actions: Actions;
   /** Storage that survives a reload. It may be blocked or full. */
   readonly storage: Storage;
-  /** The current frame, or null before the first. */
   readonly frame: () => Frame | null;
   /** Calls `listener` with each new frame, at most once per animation frame. Returns an unsubscribe function. */
   readonly onFrame: (listener: (frame: Frame) => void) => () => void;

@@ -1,6 +1,6 @@
 /**
- * Undo history of whole-run changes: mode, settings, seed, restart or replacement. Undo and redo interleave these
- * with interventions, in the order that they were made.
+ * Undo history of whole-run changes (mode, settings, seed, restart, replacement). Undo treats these and interventions
+ * as one sequence.
  */
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
 
@@ -28,7 +28,6 @@ export interface RunChanges {
   readonly undone: readonly RunChange[];
 }
 
-/** An undo or redo step: the change, the version it leads to, and the resulting stacks. */
 export interface UndoStep {
   readonly change: RunChange;
   readonly to: RunVersion;
@@ -38,10 +37,7 @@ export interface UndoStep {
 const sameInterventions = (a: Run, b: Run): boolean =>
   JSON.stringify(a.interventions) === JSON.stringify(b.interventions);
 
-/**
- * The run version to show after an undo or redo. The playhead stays put for a mode, settings or seed change, and is
- * otherwise restored.
- */
+/** The version to show after an undo or redo. Mode, settings and seed changes keep the current playhead. */
 function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
   return staying ? { ...to, playhead: now.playhead, frontier: now.frontier } : to;

@@ -26,7 +26,7 @@ function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, str
 export const pageIn = (search: string): PagePanel | null => namedIn(search, PAGES);
 export const playgroundIn = (search: string): Playground | null => namedIn(search, PLAYGROUNDS);
 
-/** True if the run uses one of the free-play maps. The other built-in scenarios have scripted clients. */
+/** True if the run uses one of the built-in free-play scenarios (`PLAYGROUNDS`). */
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 

@@ -4,7 +4,7 @@ import type { PanelId } from './panels.ts';
 
 export type { LessonPlace, Lock } from '../../share/link.ts';
 
-/** The part of the browser's File that is used. `size`, in bytes, is known before reading. */
+/** The subset of the browser's `File` that the app uses. `size` is in bytes. */
 export interface TextFile {
   readonly size: number;
   readonly arrayBuffer: () => Promise<ArrayBuffer>;
@@ -13,7 +13,7 @@ export interface TextFile {
 /** Where a shared link starts: shortly before the playhead, at the run's start, or at the playhead. */
 export type Start = 'earlier' | 'beginning' | 'here';
 
-/** Options for a share link. Omitted ones follow the current state, with no autoplay and no language. */
+/** Omitted options default to the current state, without autoplay or a fixed language. */
 export interface ShareLinkOptions {
   readonly title?: string;
   readonly start?: Start;
@@ -26,7 +26,7 @@ export interface ShareLinkOptions {
 export interface ShareLinkResult {
   /** The fragment without '#'; '' if the run is too large for a link. */
   readonly fragment: string;
-  /** Number of branches omitted because they did not fit. */
+  /** Number of the run's branches omitted to keep the link within its size limit. */
   readonly leftOut: number;
 }
 
@@ -34,10 +34,7 @@ export interface DocumentState {
   /** The title that the sender of a shared link gave the run. `lock` says whether the sender made it read-only. */
   readonly title: string | null;
   readonly lock: Lock;
-  /**
-   * The run opened from a shared link. Set while its banner shows: until the user plays it from the start, dismisses
-   * the banner or leaves.
-   */
+  /** The run opened from a shared link, while its banner is showing. */
   readonly sent?: Run | null;
   readonly lesson: LessonPlace | null;
   /** During a lesson step: the time at which playback stops. Interventions are blocked while set. */
@@ -46,14 +43,11 @@ export interface DocumentState {
 }
 
 export interface DocumentActions {
-  /**
-   * Opens a link fragment. On invalid input, sets `notice` and keeps the current run. If `story` is given, starts
-   * playing at once with that text as a caption, and opens `panel` if given.
-   */
+  /** Opens a link fragment, or sets `notice` if it is invalid. With a `story` caption, autoplays and opens `panel`. */
   readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */
   readonly showRun: (run: Run, playhead: Micros) => void;
-  /** Like `showRun`, but can be undone. */
+  /** Replaces the current run, as an undoable change. */
   readonly openRun: (run: Run, playhead: Micros) => void;
   readonly openFile: (text: string) => void;
   /** Reads and opens a file. An oversized file is rejected without being read. */

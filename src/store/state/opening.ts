@@ -8,18 +8,18 @@ export type OpeningStepId =
   | 'parted' // both sides detect the partition
   | 'ask' // prompts the user to make the client Asha's payment (second user action)
   | 'refused' // client Asha's payment is refused and client Ravi's Rs 300 succeeds; still linearizable
-  | 'rule' // prompts the user to switch to the other mode (third user action)
+  | 'rule' // prompts the user to switch from CP to AP (third user action)
   | 'replay' // replays the same interventions under AP
   | 'verdict' // shows the violation: Rs 700 was paid from a balance of Rs 500
   | 'repair' // prompts the user to heal the partition
   | 'settled' // the replicas converge; one payment is lost
   | 'end';
 
-/** The action that a step prompts for with its primary button. Null means it advances by itself. */
+/** The action that a step of the guided intro asks of the user. Null if the step advances by itself. */
 export type OpeningPrompt =
   | 'cut' // cut links by dragging across the map, or press `Cut it for me`
   | 'pay' // make the client Asha's Rs 400 payment
-  | 'rule' // switch to the other mode
+  | 'rule' // switch from CP to AP
   | 'repair'
   | 'next' // go to the next step (at the end of the narration, in presenter view or with reduced motion)
   | 'doors'; // choose where to go from the intro's closing screen
@@ -38,27 +38,27 @@ export interface OperationFact {
   readonly gathered: { readonly have: number; readonly of: number; readonly need: number } | null;
 }
 
-/** What actually happened in the guided intro's run. The narration is chosen to match these facts. */
+/** What happened in the guided intro's run. The narration is chosen to match. */
 export interface OpeningFacts {
   /** The leader at the first payment. `leaderGroup` is its side of the partition. */
   readonly leader: string | null;
   readonly leaderGroup: string | null;
-  /** Id of the predefined partition that the user's cut matches; null if other links gave the same sides. */
+  /** Id of the predefined partition whose links the user cut; null if the user cut other links. */
   readonly cut: string | null;
   /**
-   * Operations in the first mode: client Asha's Rs 100 payment (`first`), client Ravi's read (`check`), and their
-   * payments of Rs 400 (`asha`) and Rs 300 (`ravi`).
+   * The operations under CP: client Asha pays Rs 100 (`first`), client Ravi reads (`check`), then they pay Rs 400
+   * (`asha`) and Rs 300 (`ravi`).
    */
   readonly first: OperationFact | null;
   readonly check: OperationFact | null;
   readonly asha: OperationFact | null;
   readonly ravi: OperationFact | null;
-  /** True if the history under the first mode is linearizable. */
+  /** True if the history under CP, the intro's first mode, is linearizable. */
   readonly oneStory: boolean;
-  /** The payments of the clients Asha and Ravi, replayed in the other consistency mode. */
+  /** The payments of the clients Asha and Ravi, replayed under AP. */
   readonly ashaAgain: OperationFact | null;
   readonly raviAgain: OperationFact | null;
-  /** The first linearizability violation in the other mode. */
+  /** The first linearizability violation in the replay under AP. */
   readonly contradiction: FoundViolation | null;
   /** The replicas' common value after the repair, or null while they differ. `lost` is the lost payment. */
   readonly settled: number | null;
@@ -68,7 +68,7 @@ export interface OpeningFacts {
 /** Progress of the guided intro. All null in free play. */
 export interface OpeningState {
   readonly openingStep: OpeningStepId | null;
-  /** The current prompt. Meaningful only while `openingStep` is set. */
+  /** The action that the guided intro is asking of the user. Valid only while `openingStep` is set. */
   readonly asked: OpeningPrompt | null;
   readonly facts: OpeningFacts | null;
   /** True after 8 s of inactivity, to repeat the gesture hint and focus ring. Any action clears it. */
@@ -76,10 +76,10 @@ export interface OpeningState {
 }
 
 export interface OpeningActions {
-  /** Presses the step's primary button (also bound to Enter). */
+  /** Performs the current intro step's main action, as its button or Enter does. */
   readonly proceed: () => void;
   readonly skipOpening: () => void;
   readonly startOpening: () => void;
-  /** Starts the guided intro in step-by-step mode, where each button press advances it, as with reduced motion. */
+  /** Starts the guided intro in step-by-step mode: it advances only on a button press. */
   readonly learnOpening: () => void;
 }

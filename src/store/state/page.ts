@@ -9,39 +9,32 @@ export type { PanelId } from './panels.ts';
 export interface Notice {
   readonly key: string;
   readonly parameters: Readonly<Record<string, string | number>>;
-  /** The toast's optional action button. */
   readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me';
   readonly fibre?: string;
-  /**
-   * The intervention that the notice describes. Its text is lazy-loaded with the panel of further faults ("Break
-   * more").
-   */
+  /** The intervention that the notice describes. The text for it is lazy-loaded. */
   readonly intervention?: UntimedIntervention;
 }
 
-/**
- * The earlier point in a run at which an operation missed a payment, shown on the map by a violation's "See why"
- * button.
- */
+/** The point in a run at which an operation missed a payment, shown on the map to explain a violation. */
 export interface ViolationMoment {
   readonly violation: FoundViolation;
   readonly at: Micros;
   /** The payment that was missed, and the operation that missed it. */
   readonly operations: readonly OperationRecord[];
-  /** True if the run was playing before, so playback resumes on return. */
+  /** True if playback should resume when the user returns from viewing this earlier time. */
   readonly resume: boolean;
 }
 
 export interface PageState {
   readonly panel: PanelId | null;
-  /** Data for the event log panel; `inside` is the same for the inspector. Null while the panel is closed. */
+  /** Data for the event log (`feed`) and the inspector (`inside`). Each is null while its panel is closed. */
   readonly feed: Feed | null;
   readonly inside: ServiceInspection | null;
   /** The earlier time being viewed to explain a violation. Cleared when the playhead returns. */
   readonly moment: ViolationMoment | null;
   /** The host shown in the inspector. */
   readonly inspected: string | null;
-  /** Ids of the operations behind the metric that the user tapped, which the open panel lists. */
+  /** Ids of the operations that the open panel lists: those counted by the metric that the user tapped. */
   readonly listed: readonly number[];
   readonly notice: Notice | null;
   /** A fatal error, such as the engine failing to start. */

@@ -1,9 +1,5 @@
-/** Panel metadata that is available before the panel's code is loaded. */
 export interface PanelDescriptor {
-  /**
-   * The panel's section in the More menu, if listed. The 'destination' section appears only when the page has no
-   * header.
-   */
+  /** The panel's section in the More menu, if listed. 'destination' shows only when the header is hidden. */
   readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
   /** Set if the button that opens the panel is hidden during the guided intro. */
   readonly freePlayOnly?: true;
@@ -11,7 +7,7 @@ export interface PanelDescriptor {
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /** Id of the parent panel, if this panel is one of its views. Switching between the two is not a navigation. */
+  /** Id of the parent panel, if this is one of its views. Switching views does not count as navigation. */
   readonly viewOf?: string;
   /** Keyboard shortcut that toggles the panel. */
   readonly key?: string;
@@ -71,7 +67,6 @@ export type PanelId = keyof typeof PANELS;
 
 export const descriptorOf = (panel: PanelId): PanelDescriptor => PANELS[panel];
 
-/** Returns the parent panel that `panel` is a view of, or `panel` itself if it has no parent. */
 export function panelOf(panel: PanelId): PanelId {
   return (descriptorOf(panel).viewOf as PanelId | undefined) ?? panel;
 }

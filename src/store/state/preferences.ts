@@ -12,13 +12,13 @@ export interface Preferences {
   readonly used: string;
   /** If true, the dashboard's charts also show the same run under another consistency mode. */
   readonly showOtherMode: boolean;
-  /** True in presenter view, where the guided intro waits for the presenter. */
+  /** True in presenter view, where the guided intro advances only on the presenter's key press. */
   readonly led: boolean;
 }
 
 export interface PreferenceActions {
   readonly setLanguage: (language: Language) => void;
-  /** Signals that the displayed text changed, so that the guided intro restarts the time it allows for reading. */
+  /** Call when the displayed text changes, to restart the reading time that the guided intro allows. */
   readonly reread: () => void;
   readonly setTheme: (theme: Theme) => void;
   readonly setSound: (on: boolean) => void;

@@ -24,7 +24,7 @@ export interface RunState {
   readonly scenario: Scenario;
   readonly mode: Mode;
   readonly slice: RunSummary;
-  /** Metrics of the same requests, delays and interventions in the other mode; null if not simulated. */
+  /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
   /** While a run is replayed to the playhead: its scenario, and its metrics so far. */
   readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
@@ -41,14 +41,14 @@ export interface RunActions {
   readonly cut: (fibres: readonly string[], where?: readonly number[]) => void;
   readonly heal: (fibres: readonly string[]) => void;
   readonly repairAll: () => void;
-  /** Applies an intervention that has no dedicated action, at the playhead. A no-op is rejected with a notice. */
+  /** Applies any intervention at the playhead. One that would have no effect is rejected with a notice. */
   readonly intervene: (intervention: UntimedIntervention) => void;
-  /** Writes an amount to the displayed key: a payment, a like or an announcement, depending on its data type. */
+  /** Makes `client` write `amount` to the displayed key: a payment, likes or an announcement, by data type. */
   readonly pay: (client: string, amount: number) => void;
   /** Writes a non-numeric change, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
   readonly check: (client: string) => void;
-  /** Selects the service and key that the map, the client cards and the mode switch refer to. */
+  /** Selects which service and key the UI displays. */
   readonly lookAt: (shown: NonNullable<Scenario['shown']>) => void;
   /** Replays the same interventions in another mode, up to the same playhead. */
   readonly setMode: (mode: Mode) => void;
@@ -60,13 +60,13 @@ export interface RunActions {
   readonly redo: () => void;
   readonly startAgain: () => void;
   readonly openStage: (scenario: Run['scenario']) => void;
-  /** Opens free play on `map`, or on the current map. Mode and traffic level carry over between the free-play maps. */
+  /** Opens free play on `map` (default: the current one). Switching maps keeps the mode and traffic level. */
   readonly openPlayground: (map?: Playground) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
   /** Adds a browser history entry, so that Back returns to the current screen. */
   readonly beginEntry: () => void;
-  /** Changes the scenario's number at `path` from time 0, and replays the same interventions up to the playhead. */
+  /** Sets the scenario's field at `path` to `value`, and replays the run from the start to the playhead. */
   readonly refit: (path: string, value: number) => void;
   /** Replays the same interventions at this traffic level, up to the same playhead. */
   readonly setTraffic: (level: TrafficLevel) => void;

@@ -1,7 +1,4 @@
-/**
- * The app's state: the user's choices and the worker's latest run summary. Simulation state never lives here, and
- * per-frame data goes from the worker straight to the renderer.
- */
+/** The app's state: the user's choices and the latest run summary. Simulation and per-frame data stay out of it. */
 import type { Preferences, PreferenceActions } from './preferences.ts';
 import type { DocumentActions, DocumentState } from './documents.ts';
 import type { OpeningActions, OpeningState } from './opening.ts';
@@ -16,7 +13,6 @@ export type * from './page.ts';
 export type * from './run.ts';
 export type * from './time.ts';
 
-/** Types of the worker's results that are part of the state. */
 export type * from '../../worker/shared/slice-types.ts';
 export type {
   Comparison,

@@ -9,17 +9,16 @@ export type TimelineRequest =
   | { readonly kind: 'no-marks' }
   /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `wanted` is false. */
   | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
-  /** Steps to the next or previous event of this kind. */
+  /** Moves the playhead to the next or previous event of the kind `by`. */
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
   /** Opens a saved branch, at the same playhead if it was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
-  /** Names a branch (null for the current one). '' reverts to a name based on its differences. */
+  /** Names a branch (null for the current one). An empty `name` restores the generated one. */
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
-  /** Compares the current run with this branch. Null ends the comparison. */
   | { readonly kind: 'compare'; readonly branch: number | null }
   /** Moves one intervention later by `by`, or earlier if negative. */
   | { readonly kind: 'shift'; readonly act: Intervention; readonly by: Micros }
-  /** Copies an intervention from another branch into the current run, at the same time. */
+  /** Copies the intervention `act` from another branch into the current run, keeping its time. */
   | { readonly kind: 'again'; readonly act: Intervention };
 
 export interface TimelineResults {
@@ -31,14 +30,13 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The operations or accounts that make up each subscribed metric, keyed by the JSON of `{casesOf: reading}`. */
+  /** The operations or accounts that each subscribed metric counts, keyed by the JSON of `{casesOf: reading}`. */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
-/** Playback speed: automatic (see pace.ts) or fixed. */
 export interface Speed {
   readonly auto: boolean;
-  /** Simulated seconds per real second (1/25 = 0.04). During a 300 ms ramp, the target value. */
+  /** Simulated seconds per real second. While the speed is changing gradually, this is the target. */
   readonly factor: number;
   /** Why this speed was chosen. Selects the label of the speed button. */
   readonly because: 'hand' | 'aftermath' | 'wait' | 'calm' | 'chosen';
@@ -51,15 +49,14 @@ export interface TimeState {
   /** True during the rewind animation of a mode change. */
   readonly rewinding: boolean;
   /**
-   * Set while seeking. 'blank': nothing is on screen yet. 'slow': the seek is taking noticeably long. 'bound': slow,
-   * and cannot be cancelled because it follows an undo.
+   * Set during a seek. 'blank': nothing is shown yet. 'slow': it is taking long. 'bound': slow, and not cancellable as
+   * it follows an undo.
    */
   readonly replaying: 'blank' | 'slow' | 'bound' | null;
   /** How far the pending seek has been simulated. */
   readonly reached: Micros;
-  /** The furthest time ever played. Intervening before it starts a new branch. */
+  /** The furthest simulated time played so far. An intervention at an earlier time starts a new branch. */
   readonly frontier: Micros;
-  /** Saved branches, newest last. */
   readonly branches: readonly Branch[];
   /** Results of timeline queries (event stepping, event counts, branch comparison). Null until the first. */
   readonly timelineResults: TimelineResults | null;
@@ -78,6 +75,6 @@ export interface TimeActions {
   /** Cancels the pending seek or load and continues with what is on screen. */
   readonly giveUp: () => void;
   readonly setSpeed: (factor: number | 'auto') => void;
-  /** Suspends playback while the user is drawing a cut. */
+  /** Suspends playback while `drawing` is true, as when the user is dragging across links to cut them. */
   readonly holdFor: (drawing: boolean) => void;
 }

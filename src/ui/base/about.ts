@@ -1,7 +1,4 @@
-/**
- * Adapts the page's text to the displayed key's data type, so that a train's delay, say, is shown in minutes rather
- * than rupees.
- */
+/** Adapts UI text to the displayed key's data type: a train's delay, say, is in minutes, not rupees. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
@@ -19,10 +16,7 @@ const bare = (words: Messages): Messages => ({
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-/**
- * Replaces a kind of value that has a unit, such as minutes, with a plain number, for user-defined case studies. Rupees
- * are kept.
- */
+/** Maps a kind of value that has a unit, such as minutes, to a unitless one, for custom case studies. Rupees are kept. */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 
@@ -32,8 +26,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     app.store,
     useShallow(({ scenario }) => {
       const { kept, settings, service, key } = focusOf(scenario);
-      // Format values as times if any strategy's workload writes timestamps, since runs with different strategies can
-      // be shown side by side.
+      // Format values as times if a workload writes timestamps under any strategy, as strategies can be shown side by
+      // side.
       const isTime =
         scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
         Object.values(scenario.strategies ?? {})
@@ -54,7 +48,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
-    // Show values below 1000 as plain numbers: they come from clients that write amounts rather than timestamps.
+    // Format timestamps as clock times. A value below 1000 is an amount, not a timestamp, so it stays a number.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../../i18n/datatypes/page/index.ts')

@@ -1,20 +1,16 @@
 /**
- * Makes the browser's Back close overlays, newest first, and Forward reopen a panel. Each open overlay adds one history
- * entry, and closing any overlay directly removes the top entry.
+ * Makes the browser's Back close overlays, newest first, and Forward reopen a panel. Each open overlay has one history
+ * entry.
  */
 type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** Number of open overlays that stay open on navigation to another page: the side-by-side view and presenter view. */
+  /** Number of open overlays that survive navigation (the side-by-side view and presenter view). */
   readonly lasting?: number;
-  /**
-   * Number of overlays that were already open when the user navigated to this page, and so have no history entry
-   * here.
-   */
+  /** Number of overlays carried over from the previous page, which have no history entries on this one. */
   readonly inherited?: number;
-  /** The panel that this entry opened. */
   readonly panel?: string;
 }
 
@@ -28,7 +24,7 @@ interface Open {
 
 const entry = (): Entry => (history.state as Entry | null) ?? {};
 
-/** Number of history entries that overlays have added above the entry for the current run. */
+/** Number of browser history entries that overlays have pushed on top of the current run's entry. */
 export const above = (): number => entry().above ?? 0;
 
 /** How many overlays should be open according to the current history entry. */
@@ -38,7 +34,7 @@ const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel on Forward. Set once the first panel has been opened. */
 let reopen: Open['reopen'];
-/** The history entry being left by our own `history.go`, after the user closed an overlay directly. Else null. */
+/** The history entry that our own pending `history.go` is leaving, or null if none is pending. */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
 let visit: number | undefined;
@@ -64,11 +60,11 @@ function settle(): void {
 }
 
 function onPopState(): void {
-  // An earlier listener for this event already closed an overlay, and that navigation is still pending.
+  // Our own `history.go` away from this entry has not completed yet, so ignore this event.
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // Back closes overlays only if it stays on the same page visit; another visit restores its own state.
+  // `visit` identifies one navigation to a page. Back closes overlays only within the same visit.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();
@@ -77,7 +73,7 @@ function onPopState(): void {
     reopen(panel);
     return;
   }
-  // Back or Forward led to another page visit. Its URL decides what is shown, so there is nothing to close here.
+  // Back or Forward led to another page, whose URL decides what is shown, so close nothing here.
   if (!isSameVisit && !isOurs) {
     open.delete('panel');
     gone = 0;

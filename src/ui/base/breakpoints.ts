@@ -2,7 +2,6 @@
 export const BREAKPOINTS = {
   /** The side column and panels fit beside the map. */
   wide: '(min-width: 56.25em) and (min-height: 37.5em)',
-  /** The opposite of `wide`: narrow or short. */
   compact: '(width < 56.25em), (height < 37.5em)',
   narrow: '(width < 56.25em)',
   short: '(height < 37.5em)',

@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react';
 
-/** A button with the classes `style`, to which `className` adds. It does not submit an enclosing form. */
+/** Creates a non-submitting button component with the CSS classes `style`. */
 function styledButton(style: string) {
   return function StyledButton({ className, ...props }: ComponentProps<'button'>) {
     const classes = className ? `${style} ${className}` : style;
@@ -13,6 +13,6 @@ export const QuietButton = styledButton('button quiet');
 export const LinkButton = styledButton('link');
 export const ToggleButton = styledButton('toggle');
 export const ToolButton = styledButton('tool');
-/** A figure, or words about it, that opens what is behind it. */
+/** A number or phrase that can be clicked to open its details. */
 export const NumberButton = styledButton('number');
 export const RowButton = styledButton('panel-row');

@@ -25,11 +25,10 @@ type KeyHandler = (context: KeyContext) => unknown;
 export interface KeyCommand {
   /** Message key of the command's description in the Keys panel. */
   readonly says: keyof PanelMessages['keys']['list'];
-  /** The key as printed in the list, or the id of its translated name. */
+  /** The key's label in the shortcut list: literal text, or a message id for a translated name. */
   readonly shown: string;
   /** Handlers by lower-case `KeyboardEvent.key`, prefixed with `shift+` where that matters. */
   readonly keys?: Readonly<Record<string, KeyHandler>>;
-  /** Set if the command repeats while the key is held. */
   readonly repeats?: true;
 }
 
@@ -37,10 +36,7 @@ export interface KeyCommand {
 const ZOOM = 1.5;
 const PAN = 0.2;
 
-/**
- * Builds a key handler that zooms or pans the map. Arrows and Home are left to the browser when the map is not
- * zoomed in, and in form fields.
- */
+/** Builds a key handler that zooms or pans the map. It ignores arrows and Home in form fields or when not zoomed in. */
 const changesView =
   (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
   ({ screen, target }) => {

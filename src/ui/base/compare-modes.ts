@@ -1,7 +1,4 @@
-/**
- * Opens the side-by-side view, comparing the current run with as many other modes, strategies or slider positions
- * as fit on screen.
- */
+/** Opens the side-by-side view with as many other modes, strategies or slider positions as fit on screen. */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import { changesTo, comparedChoices, optionInForce } from '../../store/run/choices.ts';
@@ -28,7 +25,7 @@ async function recordOf({ run, language }: State): Promise<SystemRecord | undefi
   return (await loadSystem(run.scenario, language)).system?.record;
 }
 
-/** `known` is the record of the run's system, if the page has loaded it by now. */
+/** `known` is the run's case study, if already loaded. */
 export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
   const state = app.store.getState();
   const { scenario } = state.run;

@@ -21,21 +21,21 @@ export interface ShellContext {
     | {
         readonly record: ShownRecord;
         readonly text: SystemText;
-        /** If the run is a variant opened from a case study's results table: the original case study and scenario. */
+        /** For a run that is a variant of a case study: the original case study and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
         /** False if a custom scenario reuses only the case study's controls and names, not its demos or narration. */
         readonly hasStory?: boolean;
       }
     | undefined;
   readonly words: Messages;
-  /** The kind of value that `words` describe, if it is not money. */
+  /** The kind of value, such as minutes, that the UI text (`words`) is adapted to. Unset for money. */
   readonly kept?: ValueKind;
   /** True while the text for the displayed key's kind of value is loading; show no text meanwhile. */
   readonly wordless?: boolean;
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;
-  /** True when prerendering the static first frame, whose controls must record clicks without JavaScript. */
+  /** True when prerendering the static HTML, whose controls must record clicks without JavaScript. */
   readonly still?: boolean;
 }
 

@@ -41,7 +41,7 @@ export function useOptionInForce(control: Control): ControlOption | undefined {
   return control.options.find((option) => option.id === id);
 }
 
-/** Binds the M key to cycle through these options, and S to show the case study's modes or strategies side by side. */
+/** Binds the M key to cycle through `control`'s options, and S to compare options side by side. */
 export function useChoiceKey(control: Control): void {
   const { app, screen, system } = useShell();
   useEffect(() => {

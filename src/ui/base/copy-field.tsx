@@ -21,7 +21,6 @@ function select(field: HTMLInputElement): void {
   field.select();
 }
 
-/** True if the user dismissed the share dialog, which needs no error message. */
 const isCancelled = (error: unknown): boolean =>
   error instanceof DOMException && error.name === 'AbortError';
 

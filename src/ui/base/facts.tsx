@@ -30,7 +30,7 @@ interface RowTableProps {
   readonly rows: readonly { readonly id: string | number; readonly cells: readonly ReactNode[] }[];
 }
 
-/** A table under a heading that repeats its caption, and what the table `means`. */
+/** A table preceded by its caption as a heading, and by the optional explanation `means`. */
 export function TitledTable({ means, ...table }: RowTableProps & { readonly means?: string }) {
   return (
     <>

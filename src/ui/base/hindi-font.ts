@@ -10,7 +10,7 @@ export function needsHindiFont(language: Language): boolean {
   context.font = `32px ${getComputedStyle(document.body).fontFamily}`;
   const width = (text: string): number => context.measureText(text).width;
   if (width('₹') === width(MISSING_GLYPH)) return true;
-  // Detects missing glyphs: all letters then have the same width, and a conjunct is as wide as its parts.
+  // Missing glyphs render as equal boxes: two letters then match in width, and a ligature is as wide as its parts.
   const boxed = width('क') === width('ष') && width('क्ष') === width('क') + width('्') + width('ष');
   return boxed && language === 'hi';
 }

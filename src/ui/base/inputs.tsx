@@ -44,7 +44,7 @@ export function Select<T extends string | number>(props: SelectProps<T>) {
   );
 }
 
-/** The label acts as the button, because the native button uses the browser's language. */
+/** A file input whose label is the button, since the native button's text ignores the app's language. */
 export function FileButton(props: {
   readonly className?: string;
   readonly accept?: string;

@@ -46,10 +46,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
   );
 }
 
-/**
- * A button backed by a native radio or checkbox, so that a press made before the script loads is remembered
- * (`page/top/early-presses.ts`).
- */
+/** A button backed by a native input, which remembers a press made before the script loads (early-presses.ts). */
 export function EarlyPress(props: {
   readonly type: 'radio' | 'checkbox';
   readonly name?: string;

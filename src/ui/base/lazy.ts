@@ -3,13 +3,13 @@ import type { ValueKind } from '../../i18n/datatypes/record.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useShell } from './context.ts';
 
-/** A chunk loader. Its identity is the cache key, so it must be stable. Code loaders ignore the language. */
+/** Loads a lazy chunk. The function itself is the cache key, so its identity must be stable. */
 export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<Part>;
 
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/** The text in a chunk depends on both the language and the displayed key's kind of value. */
+/** A chunk's text varies by language and by kind of value (such as rupees or minutes). */
 const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
 
 function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {
@@ -29,8 +29,8 @@ export async function preload<Part>(
 }
 
 /**
- * Returns the chunk in the current language, or the previous language's while it loads. Null until first loaded,
- * or if `load` is null. `onMissing` gets the failed attempt; changing `attempt` retries.
+ * Returns the lazy chunk, or null until loaded. After a language change, returns the old one meanwhile. A failure calls
+ * `onMissing`; change `attempt` to retry.
  */
 export function useLazy<Part>(
   load: Load<Part> | null,

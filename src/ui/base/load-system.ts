@@ -14,7 +14,7 @@ import { loadGallery } from '../../i18n/catalogues.ts';
 import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 
-/** Maximum number of a case study's omitted parts to list in the notice. */
+/** Maximum number of unusable parts of a case study that the notice lists. */
 const MOST_LISTED = 5;
 
 function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSystem>): Notice | null {
@@ -28,7 +28,7 @@ function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSyste
   };
 }
 
-/** Loads the scenario's case study. The returned `notice` says which parts were omitted, and why. */
+/** Loads the scenario's case study. `notice` says which of its parts were unusable, and why. */
 export async function loadSystem(
   scenario: Run['scenario'],
   language: ShellContext['language'],
@@ -40,7 +40,7 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  // A variant may omit parts on purpose, so report only the parts that its base scenario cannot use.
+  // A variant may drop parts of a case study on purpose, so check the base scenario for unusable parts instead.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const system = {

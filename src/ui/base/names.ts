@@ -6,7 +6,7 @@ import type { ShellContext } from './context.ts';
 
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;
-  // Load the code for a case study's display names in parallel with the case study, so that raw ids never show.
+  // Load the display-name code as early as the case study itself, so that raw ids never show.
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {

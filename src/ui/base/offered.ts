@@ -18,10 +18,7 @@ const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
-/**
- * For the first two user-driven clients, the index of the amount preselected. They differ, so that the two sides of a
- * partition visibly diverge.
- */
+/** Indices of the amounts preselected for the first two clients. They differ so that partition sides diverge. */
 const FIRST = [4, 3];
 
 type AppView = Pick<App, 'store' | 'frame'>;
@@ -39,10 +36,7 @@ export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): reado
   return amountsOfView(screen, scenario) ?? usual;
 }
 
-/**
- * The transfers that a client can make: every amount to every payee. Payees are the other user-driven clients in
- * reverse order, or else the service's other keys.
- */
+/** Lists every amount for every payee. Payees are the other user-driven clients, or else the service's other keys. */
 export function transfersOf(scenario: Scenario, screen: Screen, client: string) {
   const { clients, services } = scenario;
   const amounts = amountsOfView(screen, scenario) ?? TRANSFERS;
@@ -64,8 +58,8 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
- * The amount on a client's pay button. In the side-by-side view the default is capped at the balance, or every mode
- * would just decline the payment.
+ * The amount on a client's pay button. In the side-by-side view the default is capped at the balance, so that it is not
+ * declined.
  */
 export function offeredAmount(
   { store, frame }: AppView,
@@ -86,8 +80,7 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Cap at the whole balance for the first client and half for the second. The amounts then differ and together
-  // exceed the balance, so the two sides diverge.
+  // Cap client 0 at the balance (`held`) and client 1 at half of it: the amounts differ and together overdraw it.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 

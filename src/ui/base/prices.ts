@@ -13,7 +13,6 @@ function repriced<R extends Reading>(reading: R, prices: Prices): R {
 const priceIn = (prices: Prices, name: string): number | undefined =>
   Object.hasOwn(prices, name) ? prices[name] : undefined;
 
-/** Returns the metrics (`Readings`) with the user's edited prices applied. */
 export const withPrices = (readings: Readings, prices: Prices): Readings =>
   Object.fromEntries(
     Object.entries(readings).map(([name, reading]) => {

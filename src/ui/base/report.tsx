@@ -6,10 +6,7 @@ import type { Report, ReportNode } from '../../report/report.ts';
 import '../../report/report.css';
 import './report-print.css';
 
-/**
- * Inside a panel, whose title is the `h2`, pass `h3` as the tag of the sections' headings. `linked` renders a number
- * that counts operations.
- */
+/** Renders a report node. `heading` replaces its `h2` tags, and `linked` renders its operation counts as links. */
 export function rendered(
   node: ReportNode,
   heading = 'h2',
@@ -26,7 +23,7 @@ export function rendered(
   );
 }
 
-/** While this is mounted, printing the page prints the report and nothing else. It does not show on screen. */
+/** While mounted, printing the page prints only the report. It is invisible on screen. */
 export function PrintedReport({ report }: { readonly report: Report }) {
   return createPortal(<div className="printed">{rendered(framed(report))}</div>, document.body);
 }

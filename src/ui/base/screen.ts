@@ -14,32 +14,28 @@ export interface FaultSelection {
 export interface Screen {
   /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
   readonly amounts: Readonly<Record<string, number>>;
-  /** The current case study's views (service and key), which may set the amounts that clients can send. */
+  /** The case study's selectable (service, key) views. A view may set the amounts that clients can send. */
   readonly views?: readonly View[] | undefined;
   /** Prices edited by the user, keyed by case study name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** Client id -> index of the transfer that the client's button makes. */
   readonly transfers?: Readonly<Record<string, number>>;
-  /** The section of the metrics panel to scroll into view. */
   readonly section: 'none' | 'promises';
   readonly view: MapViewTransform;
   /** Ids of the two clients whose cards are shown, if there are more than two clients. '' means the default. */
   readonly cards: readonly [first: string, second: string];
-  /**
-   * The client that the user last selected. The UI shows its payment's progress until an operation newer than `since`
-   * starts.
-   */
+  /** The client whose payment's progress is shown, until an operation newer than `since` starts. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
-  /** Description of the event that the presentation remote last stepped to, shown in place of the caption. */
+  /** Text shown in place of the caption: the event that the presenter last stepped to. */
   readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly drawing: boolean;
   readonly aim: FaultSelection;
   /** The host whose value label on the map is highlighted during a scripted demo. */
   readonly look: string | null;
-  /** The scripted demo being played, with its latest caption key (`say`). `over` is true once its closing text shows. */
+  /** The scripted demo being played. `say` is its current caption key; `over` is true once it has ended. */
   readonly showing: {
     readonly id: string;
     readonly say: string | null;
@@ -53,20 +49,18 @@ export interface Screen {
   } | null;
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
-  /** True if the open lesson has no current or upcoming prediction question whose answer the map could give away. */
+  /** True if the map cannot give away the answer to a lesson's current or upcoming prediction question. */
   readonly betSettled: boolean;
   /** Duration in microseconds of the storm (a draggable area of message loss) being placed on the map, or null. */
   readonly storm: number | null;
   readonly subject: string | null;
-  /** The glossary entry open over the page, or null. */
   readonly term: Term | null;
-  /** Name of the metric that the user last opened to see the operations behind it. */
+  /** Name of the metric whose underlying operations the user last opened. */
   readonly cases: string | null;
   /** Single-key shortcuts that the case study on screen overrides. */
   readonly keys: Readonly<Record<string, () => void>>;
 }
 
-/** The two clients whose cards are shown: the selected ones, or else the first two. */
 export function shownPhones<T extends { readonly client: string }>(
   { cards }: Screen,
   phones: readonly T[],

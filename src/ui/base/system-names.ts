@@ -21,10 +21,7 @@ function namesOf(text: Table, prefix: string, ids: readonly string[], suffix = '
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
-/**
- * Returns `table` without the ids in `renamed`, so that a site or client renamed by a case study does not keep its
- * built-in short name.
- */
+/** Returns `table` without the ids in `renamed`, so that renamed sites and clients lose their built-in short names. */
 const without = (table: Table, renamed: Table): Table =>
   Object.fromEntries(Object.entries(table).filter(([id]) => !Object.hasOwn(renamed, id)));
 
@@ -32,7 +29,7 @@ export function withNames(words: Messages, text: Table, scenario: Scenario): Mes
   const { sites, hosts, clients, fibres, cuts, services } = scenario;
   const placeIds = idsOf([...sites, ...hosts]);
   const places = namesOf(text, 'place', placeIds);
-  // Look up display names for keys as well as clients, so that a key can be shown by the name of its owners.
+  // Keys get display names too, so that an account can be shown by its owner's name.
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
   const people = namesOf(text, 'person', [...idsOf(clients), ...keys]);
   const sideIds = cuts.flatMap(({ groups }) => groups.map(({ name }) => name));

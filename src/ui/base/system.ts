@@ -18,7 +18,6 @@ const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>>
 export const formatReading = ({ unit }: NamedReading, value: number | null): string =>
   value === null ? '—' : FORMATS[unit](value);
 
-/** Asks the worker to keep measuring these metrics while the component is mounted. */
 function useWanted(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);
@@ -30,7 +29,7 @@ function useWanted(requests: readonly string[]): void {
   }, [requestTimeline, json]);
 }
 
-/** The operations or accounts that make up a metric, at the playhead. Null until the worker has found them. */
+/** The operations or accounts that a metric has counted up to the playhead. Null until the worker replies. */
 export function useCases(reading: NamedReading | undefined): readonly CaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
   useWanted(reading ? [request] : []);
@@ -41,8 +40,8 @@ export function useCases(reading: NamedReading | undefined): readonly CaseGroup[
 }
 
 /**
- * Values of the named metrics at the playhead, as defined in `among` or else by the case study. Null until all are
- * measured.
+ * Values of the named metrics at the playhead; null until all are measured. `among` overrides the case study's
+ * definitions.
  */
 export function useReadings(
   names: readonly string[],
@@ -64,10 +63,7 @@ export function useReadings(
   );
 }
 
-/**
- * The case study's text for `key`, with metric values filled in. Null if the text is missing or the metrics are not
- * measured yet.
- */
+/** The case study's text for `key`, with metric values filled in. Null if missing or not measured yet. */
 export function useSystemText(key: string | undefined): string | null {
   const { system } = useShell();
   const template =

@@ -6,17 +6,14 @@ export function useSystems(): readonly App[] {
   const shell = useShell();
   const app = shell.page ?? shell.app;
   const comparedRuns = useApp((state) => state.comparedRuns);
-  // `app.comparedApps()` changes only when the store's list of compared runs changes.
+  // `comparedRuns` is a dependency because `app.comparedApps()` changes only when it does.
   return useMemo(
     () => [app, ...(comparedRuns.length > 0 ? app.comparedApps() : [])],
     [app, comparedRuns],
   );
 }
 
-/**
- * Selects a value from the stores of all side-by-side runs, and updates when any changes. `select` must return a
- * stable value.
- */
+/** Selects a value across the stores of all side-by-side runs. `select` must return a stable value. */
 export function useEverySystem<T>(select: (apps: readonly App[]) => T): T {
   const apps = useSystems();
   const subscribe = useCallback(

@@ -13,8 +13,8 @@ const PROSE = /^(p|li|dt|dd|td)$/;
 const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
 
 /**
- * Links the glossary terms in a string or in markup. In markup, only prose elements are linked and child
- * components are skipped. Pass `isOurs` false to leave user-written text unchanged.
+ * Links the glossary terms in a string, or in the prose elements of markup. Does nothing if `isOurs` is false
+ * (user-written text).
  */
 export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
   return isOurs ? linked(createElement(Fragment, null, node), typeof node === 'string') : node;
@@ -32,7 +32,7 @@ function linked(node: ReactNode, isProse: boolean): ReactNode {
   return cloneElement(node, undefined, ...inside);
 }
 
-/** Terms that match a name in a user-defined scenario. Such names appear in messages and must not be linked. */
+/** Glossary terms that are also names in a custom scenario, and so must not be linked. */
 function termsNamedIn(scenario: State['run']['scenario']): readonly Term[] {
   if (typeof scenario === 'string') return [];
   const { name, services, sites, hosts, clients, fibres, cuts } = scenario;
@@ -52,8 +52,7 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(from, to)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
-    // Wrap the pieces in one element so that a flex parent does not split them. A custom tag avoids matching existing
-    // CSS rules.
+    // Wrap the pieces so that a flex parent does not split them. No CSS rule matches this custom tag.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);
 }
@@ -94,8 +93,8 @@ function relinkSoon(): void {
 }
 
 /**
- * Links only the first visible occurrence of each glossary term on the page, and in each dialog or details element.
- * Sets `href` directly, to avoid re-renders and screen reader announcements.
+ * Links only the first visible use of each glossary term per page, dialog or details element. Edits the DOM directly to
+ * avoid re-renders and screen reader announcements.
  */
 function relink(): void {
   isDue = false;
@@ -112,6 +111,6 @@ function relink(): void {
   }
 }
 
-/** A glossary entry's heading counts as visible even when collapsed. Safari before 17.4 lacks `checkVisibility`. */
+/** Glossary headings (the non-links) always count as shown. Safari before 17.4 lacks `checkVisibility`. */
 const isShown = (one: HTMLElement): boolean =>
   one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

@@ -2,10 +2,7 @@ import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import { shallow } from 'zustand/shallow';
 
-/**
- * Measures an element before the first paint and whenever it resizes. `measure` must be stable; it returns null
- * to keep the previous result, as for a hidden element.
- */
+/** Measures an element before the first paint and on resize. `measure` must be stable; null keeps the last result. */
 export function useMeasured<Size>(
   ref: RefObject<HTMLElement | null>,
   measure: (element: HTMLElement) => Size | null,

@@ -2,10 +2,7 @@ import { useShallow } from 'zustand/shallow';
 import { useApp } from './context.ts';
 import { useReadings } from './system.ts';
 
-/**
- * Counts the payments that are pending now, and that ever were. Uses the scoreboard's metric queries, so that both
- * update together.
- */
+/** Counts payments pending `now` and `ever`, with the scoreboard's own queries so that the two agree. */
 export function usePending(): { readonly now: number; readonly ever: number } {
   const service = useApp(
     useShallow(({ slice }) => [...new Set(slice.flows?.links.map(({ caller }) => caller))]),

@@ -1,7 +1,7 @@
 import type { DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 
-/** Formats a key's value. Falls back to the numeric value `sees`, which is all that a wallet has. */
+/** Formats a key's value `shown`, or else the plain number `sees`, as for a wallet's balance. */
 export function displayValueText(
   { outcome }: Messages,
   shown: DisplayValue | null,

@@ -7,10 +7,7 @@ import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
-/**
- * True if a case study may apply to the scenario. A custom scenario that declares data types (`keys`) may borrow a
- * built-in case study.
- */
+/** True if the scenario may have a case study. A custom one that declares `keys` can reuse a built-in study. */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'
     ? scenario !== OPENING_SCENARIO
@@ -19,8 +16,7 @@ export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
 export function useWithSystem(shell: ShellContext): ShellContext {
   const { app, screen, language } = shell;
   const now = useStore(app.store, ({ run }) => run.scenario);
-  // Keep the scenario's identity stable: the worker sends an inline scenario as a new object with every
-  // intervention.
+  // Keep the same object while the scenario is unchanged: the worker sends a new copy with every intervention.
   const [scenario, setScenario] = useState(now);
   if (!isSameRunPart(now, scenario)) setScenario(now);
   const [loaded, setLoaded] = useState<{
@@ -40,7 +36,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   }, [app, scenario, language]);
   const current = loaded && isSameRunPart(loaded.of, now) ? loaded : undefined;
   const found = current?.system;
-  // Report a case study's omitted parts once per scenario, after any other notice has closed.
+  // Show the notice about a case study's unusable parts once per scenario, after any other notice closes.
   const reported = useRef<Run['scenario']>(undefined);
   const isWaiting = useStore(app.store, ({ notice }) => !!current?.notice && notice !== null);
   useEffect(() => {

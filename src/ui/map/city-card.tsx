@@ -1,7 +1,4 @@
-/**
- * A popup that lists the replicas sharing one value label on the map: read-only on focus, with a button per
- * replica once selected.
- */
+/** A popup listing the replicas that share one map label: read-only on focus, interactive once selected. */
 import { useEffect, useRef, useState } from 'react';
 import type { Point } from '../../render/geometry.ts';
 import type { SignModel } from '../../render/map-model.ts';
@@ -18,7 +15,7 @@ const PADDING = 6;
 
 const MARKS = { running: '●', refusing: '⊖', 'read-only': '◐', paused: 'Ⅱ', crashed: '✕' } as const;
 
-/** Places the replica popup below its value label if it fits, else above, else beside; always inside the map. */
+/** Top-left corner of the replica popup: below its label if it fits, else above, else beside it. */
 function cornerOf(layout: MapLayout, { rect }: SignBox, height: number): Point {
   const x = Math.max(MARGIN, Math.min(layout.width - WIDTH - MARGIN, rect.x));
   const below = rect.y + rect.height + MARGIN;
@@ -55,10 +52,7 @@ interface CardProps {
   readonly copies: readonly SignModel[];
 }
 
-/**
- * The read-only replica popup shown on focus. Hidden from screen readers, as the value label's accessible name has the
- * same content.
- */
+/** The read-only replica popup shown on focus. `aria-hidden`, as the map label already announces the same. */
 export function CityPreview({ layout, box, copies }: CardProps) {
   const { x, y } = cornerOf(layout, box, copies.length * ROW.shown + 2 * PADDING);
   return (
@@ -86,7 +80,6 @@ const closing = (action: MapAction, close: () => void): MapAction => {
   return { ...action, act, ...(more && { more: more.map((each) => closing(each, close)) }) };
 };
 
-/** The interactive popup of a city's replicas: one button each, with that replica's usual actions. */
 export function CityCard({
   layout,
   box,
@@ -104,7 +97,6 @@ export function CityCard({
   const all = useRef<HTMLFieldSetElement>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   useEffect(() => {
-    // The user opened the popup explicitly, so move the focus into it.
     all.current?.querySelector('button')?.focus({ preventScroll: true });
   }, []);
   useEffect(() => {

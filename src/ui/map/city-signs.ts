@@ -48,8 +48,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // Choose the replicas whose value the shared label shows, preferring those that store data and belong to the
-  // displayed service.
+  // Take the shared label's value from replicas that store data, preferably of the displayed service.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

@@ -1,7 +1,4 @@
-/**
- * Builds the map layout of a scenario in India; lazy-loaded with the country's outline. Hosts in one city fan out
- * beside it and share a value label. Links between cities use predefined curves.
- */
+/** Builds the map layout of a scenario across India. Hosts in one city fan out beside it and share a label. */
 import { ABROAD, ARABIAN_SEA, BOWS, CITY_DRAWINGS, COUNTRY, STATES } from '../../atlas/india.ts';
 import type { LonLat, MapAtlas } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
@@ -23,7 +20,7 @@ const LEAST_SPAN = 8;
 
 type Cities = Record<string, string[]>;
 
-/** Groups hosts by city: a host's region, if that is also the name of a hub site without hosts, or else its site. */
+/** Groups hosts by city. A host's city is its region if a hostless site has that id, or else its own site. */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
   for (const { id, site } of hosts) {
@@ -52,18 +49,12 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...shared.map(([place]) => place),
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
-  /**
-   * The map node at which a site's links end: the site's hub node if it has one and several hosts, otherwise its first
-   * host.
-   */
+  /** The map node where a site's links end: its first host, or its own node if it has one and several hosts. */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
     return first && (others.length === 0 || !nodes[site]) ? first.id : site;
   };
-  /**
-   * True if the site has only one host, whose value label then takes the map position otherwise used for the city's
-   * clients.
-   */
+  /** A lone host's label occupies the spot predefined for its city's clients, so they must go elsewhere. */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
   const placements = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({
@@ -141,8 +132,7 @@ function cablesOf(
     const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
-    // On a phone screen, curve satellite links further out, to clear the hosts and clients drawn beside the terrestrial
-    // link.
+    // On a phone, bend satellite links (`medium`) further out, to clear the hosts and clients.
     const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
   });

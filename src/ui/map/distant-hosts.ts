@@ -1,7 +1,4 @@
-/**
- * On a city map, draws distant hosts at the edge, in their true direction. At true scale the city would shrink to
- * a dot. Their value labels show the real distance.
- */
+/** Draws distant hosts at a city map's edge, in their true direction. At true scale the city would be a dot. */
 import type { LonLat } from '../../atlas/mumbai.ts';
 import { isInMetro } from '../text/map-choice.ts';
 

@@ -1,4 +1,4 @@
-/** True for the topology with one host in each of five cities, which has a predefined layout. */
+/** Predefined map layout for the topology with one host in each of five cities. */
 import { FIVE_CITIES } from '../../atlas/five-cities.ts';
 import type { Scenario } from '../../engine/index.ts';
 import type { SignedAtlas } from './use-atlas.ts';

@@ -19,7 +19,7 @@ export function useLazyMapPart<T>(
   useEffect(() => {
     if (wanted && !loaded) file.load().then(setHere, () => onMissing?.());
   }, [file, wanted, loaded, onMissing]);
-  // If another caller has loaded the module meanwhile, use it in this render already.
+  // Use the module at once if another caller has already loaded it.
   return loaded ?? file.now();
 }
 

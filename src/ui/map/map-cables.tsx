@@ -151,10 +151,7 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
   );
 }
 
-/**
- * Draws all cables. The glow that suggests a cable to cut lies under all their outlines, so it never covers
- * another cable.
- */
+/** Draws all cables. The highlight that suggests one to cut is drawn first, so that it covers no cable. */
 export function MapCables({
   layout,
   cables,

@@ -46,7 +46,7 @@ export const LONG_QUEUE = 24;
 /** Distance between the boxes that depict a queue, as a fraction of the queue badge's height. */
 const STEP = 0.3;
 
-/** A slim gauge leaves room for its word on a small map. */
+/** On a phone, pack a queue's boxes closer together to leave room for its text. */
 const stepOf = ({ kind }: Scale): number => (kind === 'phone' ? 0.6 * STEP : STEP);
 
 export const queueSize = (layout: Scale, longest: string): ViewportSize => ({

@@ -4,10 +4,7 @@ import { seenAt } from '../../render/zoomed.ts';
 import { motion } from './motion.ts';
 import type { MapViewport } from './use-viewport.ts';
 
-/**
- * Hint that shows how to cut: a looping animation of a swipe across the cables, or a dashed arrow with reduced
- * motion.
- */
+/** Shows how to cut links: a looping swipe across the cables, or a dashed arrow with reduced motion. */
 export function MapGhost({
   sight: viewport,
   fibres,

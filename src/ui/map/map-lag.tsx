@@ -1,4 +1,4 @@
-/** A replica's role and replication lag, as text and as gauges. `lag` is how full a gauge is, up to 1. */
+/** Shows a replica's role and replication lag. `lag` is the filled fraction of a gauge, from 0 to 1. */
 import { letterIn } from '../../render/age-line.ts';
 import type { Point } from '../../render/geometry.ts';
 import type { SignBox } from '../../render/layout.ts';
@@ -15,7 +15,7 @@ export function LagRing({ at, unit, lag }: { at: Point; unit: number; lag: numbe
   );
 }
 
-/** A bar along the bottom of a follower's sign. It stops short of the corner that is folded on a stale one. */
+/** A replication lag bar along a follower's map label. It stops short of the corner that marks stale values. */
 export function LagBar({
   box,
   unit,

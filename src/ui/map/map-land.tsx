@@ -68,10 +68,7 @@ function Wash({ ids, land, pattern, area }: Washes['areas'][number] & { ids: str
   );
 }
 
-/**
- * Draws sea, land, partition shading and the partition boundary, bottom up. `half` is true for the preview while a
- * cut is drawn.
- */
+/** Draws the sea, land and partition shading. `half` is true while previewing a cut being drawn. */
 export const MapLand = memo(function MapLand({
   layout,
   washes,

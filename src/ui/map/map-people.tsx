@@ -3,10 +3,7 @@ import type { MapLayout, PersonSpot } from '../../render/layout.ts';
 import { AS_BUTTON, AS_IMAGE } from './roles.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
 
-/**
- * A line from a client's map pin to that client's card beside the map. `y` is where it meets the map's right edge, in
- * pixels.
- */
+/** A line from a client's map pin to its card. `y` is where it meets the map's right edge, in pixels. */
 export interface Tether {
   readonly client: string;
   readonly y: number;
@@ -28,7 +25,7 @@ const tetherPath = (layout: MapLayout, spot: PersonSpot, y: number): string => {
 export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: readonly Tether[] }) {
   return tethers.map(({ client, y }) => {
     const spot = layout.people.find((person) => person.client === client);
-    // Omit the line if zooming has moved the pin near or past the map's right edge, along which the line runs.
+    // Omit the pin-to-card line if zooming has moved the pin near or past the map's right edge.
     const beyond = layout.scale > 1 && spot && spot.pin.x > layout.width - 3 * layout.unit;
     if (!spot || beyond) return null;
     const d = tetherPath(layout, spot, y);
@@ -41,7 +38,7 @@ export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: re
   });
 }
 
-/** Draws the clients' map pins. The client Asha is a disc and Ravi a rounded square, as on their cards beside the map. */
+/** Draws the clients' map pins, each in the shape (disc or rounded square) shown on that client's card. */
 export function MapPeople({
   layout,
   people,

@@ -7,10 +7,7 @@ import type { PlacedChip } from '../../render/plates.ts';
 import { textWidth } from '../../render/text-width.ts';
 import { patternFill } from './map-land.tsx';
 
-/**
- * A segment of the tooltip shown while the user draws a cut. If `pattern` is set, that partition side's swatch
- * precedes it.
- */
+/** Part of the tooltip shown while drawing a cut. `pattern` adds that partition side's swatch before it. */
 export interface BubblePart {
   readonly text: string;
   readonly pattern?: 1 | 2 | 3;

@@ -25,7 +25,7 @@ export interface MapSceneProps {
   readonly drawing: boolean;
   /** Links cut by the line that the user is drawing: link id -> position, per mille of its length. */
   readonly marks: ReadonlyMap<string, number>;
-  /** Cut links that show a cross for a lost message. */
+  /** Ids of the cut links that show a cross because a message was lost there. */
   readonly deaths: ReadonlySet<string>;
   readonly dimmed: ReadonlySet<string>;
   readonly parted: boolean;
@@ -47,7 +47,6 @@ export interface MapSceneProps {
   readonly onSigns: ReactNode;
 }
 
-/** The sea's name on the map. Omitted if the map's edge would clip it. */
 function SeaName({ layout, name }: { layout: MapLayout; name: string }) {
   const { seaName: at, width, height, unit } = layout;
   const size = 0.8 * unit;

@@ -53,10 +53,7 @@ export const useLayout = (
 type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
 const noClientMoves: ApplyClientMoves = (whole) => whole;
 
-/**
- * The layout with each moved client drawn at its new host. Unchanged until `roamed`, the lazy-loaded function that does
- * this, is available.
- */
+/** The layout with moved clients at their new hosts. `roamed` does the moving, and is a no-op until loaded. */
 export const useMovedClients = (
   whole: MapLayout,
   people: MapModel['people'],
@@ -95,10 +92,7 @@ export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, nu
 
 const linksOf = ({ cables, joints }: MapLayout) => [...cables, ...joints];
 
-/**
- * The partition that would result from cutting the links under the user's drawn line, in addition to those already
- * cut.
- */
+/** The partition that would result if the links under the user's drag were also cut. */
 export const previewOf = (
   layout: MapLayout,
   model: MapModel,
@@ -126,15 +120,12 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/**
- * Adds to each partition side the map nodes without replicas that lie between its hosts, for placing that side's label.
- */
+/** Adds to each partition side the replica-less map nodes between its hosts, to help place its label. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
 };
 
-/** The replicas that share a value label, or undefined if the label belongs to a single replica. */
 export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
   model.signs.find((sign) => sign.host === host)?.copies;
 

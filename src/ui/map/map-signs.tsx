@@ -15,7 +15,7 @@ const CALM_MS = 1200;
 
 function Flap(props: { box: SignBox; value: string; faded: boolean; middle: number }) {
   const { box, value, faded, middle } = props;
-  // The previous value is local state, so the first render and a remount never animate.
+  // `before` starts equal to `value`, so the first render does not animate.
   const [shown, setShown] = useState({ value, before: value, isCalm: true });
   if (shown.value !== value)
     setShown({ value, before: shown.isCalm ? shown.value : value, isCalm: false });
@@ -197,7 +197,7 @@ export function SignBoard({
   const middle = (band + valueEnd - line) / 2;
   const lampY = sign.stale && line + statusLine === 0 ? band + (bottom - band) * 0.4 : middle;
   return (
-    // The enclosing button's accessible name has the same content in full.
+    // Hidden from screen readers, because the enclosing button's label says the same.
     <g
       aria-hidden="true"
       data-cut-off={sign.cutOff && ''}
@@ -264,10 +264,7 @@ export function SignBoard({
   );
 }
 
-/**
- * The badge that marks the leader: a flag icon, with text if it fits. Hidden from screen readers, because the
- * replica's value label already says so.
- */
+/** The leader's flag badge, with text if it fits. `aria-hidden`, as the replica's label already says "leader". */
 export function LeaderTag(props: {
   layout: Pick<MapLayout, 'room' | 'unit'>;
   box: Pick<SignBox, 'host' | 'rect' | 'flag'>;
@@ -360,10 +357,7 @@ export function MapSigns({
   });
 }
 
-/**
- * Draws the leader badges outside the labels' buttons. Inside, they would shift a button's centre, where assistive
- * tools click.
- */
+/** Draws leader badges outside the replica buttons, so as not to shift the centre that assistive tools click. */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);

@@ -1,7 +1,4 @@
-/**
- * The map component: draws a MapModel and reports gestures through callbacks. It depends on neither the store nor
- * the message catalogues, and renders without a window for the prerendered first frame.
- */
+/** Draws a `MapModel` and reports gestures by callback. Needs no store or window, so it can be prerendered. */
 import { useRef, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { MUMBAI } from '../../atlas/mumbai.ts';
@@ -48,9 +45,8 @@ export interface MapStageProps {
   readonly atlas?: MapAtlas;
   /** Defaults to the phone layout below a width of 560 px. */
   readonly kind?: LayoutKind;
-  /** Presenter view, which enlarges the labels. */
+  /** Enlarges the map's labels for presenter view. */
   readonly room?: PresenterScale;
-  /** Zoom and pan. Defaults to the whole map. */
   readonly view?: MapViewTransform;
   /** Called at most once a frame when a gesture or the focus moves the map. If absent, the view is fixed. */
   readonly onView?: (view: MapViewTransform) => void;
@@ -68,7 +64,7 @@ export interface MapStageProps {
   readonly ghost?: boolean;
   /** Supplies the frame to paint. Polled once per animation frame. */
   readonly frameSource?: FrameSource;
-  /** Dotted lines from clients' pins to the right edge, at these heights (wide screens only). */
+  /** Dotted lines that lead from clients' pins to their cards at the map's right (wide screens only). */
   readonly tetherTo?: readonly Tether[];
   /** Partition groups for a set of cut links. Defaults to the connected components, named by place. */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
@@ -76,13 +72,13 @@ export interface MapStageProps {
   readonly bubble?: (preview: StrokePreview) => readonly BubblePart[] | null;
   readonly onStrokeStart?: () => void;
   readonly onStrokePreview?: (preview: StrokePreview) => void;
-  /** Called on release with the links to cut (never empty) and each position, per mille from end a. */
+  /** Called when a cutting drag ends, with the links crossed (never empty) and where, per mille from end a. */
   readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
   readonly onStrokeCancel?: () => void;
   readonly onCable?: (fibre: string) => void;
   /** Returns the action for the button shown on a selected link. If absent, only `onCable` is called. */
   readonly cableAction?: (fibre: string) => MapAction | null;
-  /** Action of the button on a tapped value label. If null or absent, a tap only shows the reachable hosts. */
+  /** The action offered on a tapped replica label. Without one, a tap only shows the reachable hosts. */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
   /** Actions for a tapped client. Pins are buttons and draggable only if `onCarry` is set. */
@@ -90,7 +86,6 @@ export interface MapStageProps {
   readonly onPerson?: (client: string) => void;
   readonly onCarry?: ((client: string, host: string) => void) | undefined;
   readonly onHostFocus?: (host: string | null) => void;
-  /** Extra layers on the cables and value labels, and a tool layer on top. */
   readonly layers?: MapLayers | undefined;
   readonly Traffic?: ComponentType<TrafficProps> | undefined;
   readonly lit?: HighlightLayers | undefined;
@@ -99,7 +94,6 @@ export interface MapStageProps {
 export interface TrafficProps {
   readonly layout: MapLayout;
   readonly signs: MapModel['signs'];
-  /** Areas occupied by labels and overlays. */
   readonly taken: readonly Rect[];
   /** The SVG group in which text badges are drawn, above the messages and nodes. */
   readonly tagLayer: SVGGElement | null;

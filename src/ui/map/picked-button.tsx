@@ -63,7 +63,7 @@ const outerSize = (menu: HTMLElement) => ({ width: menu.offsetWidth, height: men
 
 function useMenuPosition(layout: MapLayout, at: Point | Rect) {
   const menu = useRef<HTMLFieldSetElement>(null);
-  // The menu grows when its remaining actions have been lazy-loaded.
+  // Measure the menu, because it grows when its lazy-loaded actions arrive.
   const size = useMeasured(menu, outerSize, { width: 0, height: 0 });
   const within = (middle: number, long: number, room: number): number => {
     const half = long / 2 + MARGIN;
@@ -101,9 +101,8 @@ function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): vo
 }
 
 /**
- * Action menu for a map element. The tap that opens it is followed by emulated mouse events, which may land on or
- * beside the menu. So an item fires only for a press that began on it, and only a new press outside closes the
- * menu.
+ * Action menu for a map element. It reacts only to new presses, ignoring the emulated mouse events that follow the
+ * opening tap.
  */
 export function ActionMenu({
   layout,
@@ -125,7 +124,7 @@ export function ActionMenu({
   const pressed = useRef(false);
   const opener = useRef<Element | null>(null);
   useEffect(() => {
-    // The user opened the menu explicitly, so move the focus into it.
+    // Remember the focused element, then move the focus into the menu.
     opener.current ??= document.activeElement;
     menu.current?.querySelector('button')?.focus({ preventScroll: true });
   }, [menu]);
@@ -169,7 +168,7 @@ export function ActionMenu({
             pressed.current = true;
           }}
           onClick={({ detail }) => {
-            // Without a pointer (Enter, Space, a screen reader) `detail` is 0.
+            // Ignore a pointer click that did not start on the menu. Keyboard clicks have a `detail` of 0.
             if (detail > 0 && !pressed.current) return;
             close();
             each.act();

@@ -31,7 +31,6 @@ const pinUnder = ({ target }: ReactPointerEvent): string | null =>
 
 type Event = ReactPointerEvent<HTMLElement>;
 
-/** Tracks pin drags on one map. `options` is read anew on every event. */
 export class PinDrag {
   private press: { id: number; client: string; from: Point; dragged: boolean } | null = null;
   private readonly options: () => PinDragOptions;

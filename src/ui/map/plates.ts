@@ -1,3 +1,3 @@
-/** Lazy chunk with the labels of a partitioned map and their placement. An uncut map needs neither. */
+/** Lazy chunk that draws and places the labels needed only when the map shows a partition. */
 export { bubbleCorner, placePlates } from '../../render/plates.ts';
 export { MapBubble, MapChips, MapCounter } from './map-plates.tsx';

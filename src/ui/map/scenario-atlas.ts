@@ -1,7 +1,4 @@
-/**
- * Builds the map layout of any single-city scenario, on Mumbai's coastline. Sites and links of the default
- * topology keep their predefined layout; others are drawn at the scenario's coordinates. Lazy-loaded.
- */
+/** Builds the map layout of a single-city scenario on Mumbai's coastline. Default sites keep their predefined layout. */
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { LonLat, MapAtlas, SignSpot } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
@@ -37,8 +34,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     const at = hosts[id] ?? [0, 0];
     if (isAtHome(id, at) && MUMBAI.signs[id]) return MUMBAI.signs[id];
     const { wide } = signOn(at[0] <= middle);
-    // On a phone screen, a distant host's label goes below its node, because beside it the label would take a
-    // quarter of the width.
+    // On a phone, put a distant host's label below its node; beside it, it would take a quarter of the width.
     return { wide, phone: far[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>
@@ -90,7 +86,7 @@ export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
   return { wide: spot, phone: spot };
 }
 
-/** Positions a client. If its host is far away and so is drawn at the map's edge, the client is drawn there too. */
+/** Positions a client. A client of a distant host is drawn with that host at the map's edge. */
 function personOf(
   { lon, lat, host }: ClientSettings,
   { hosts, far }: DrawnHostPositions,
@@ -107,7 +103,7 @@ function standsOn([lon, lat]: LonLat, ring: readonly LonLat[]): boolean {
   );
 }
 
-/** Opposite corners of a square of `span` degrees centred on the places, which may all coincide. */
+/** Opposite corners of a square `span` degrees wide, centred on `places`. */
 export function cornersOf(places: readonly LonLat[], span: number): readonly LonLat[] {
   const middle = (values: number[]): number => (Math.min(...values) + Math.max(...values)) / 2;
   const [lon, lat] = [middle(places.map(([x]) => x)), middle(places.map(([, y]) => y))];

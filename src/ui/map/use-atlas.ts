@@ -1,7 +1,4 @@
-/**
- * Provides the current scenario's atlas (map geometry and layout). Only the hand-drawn default one is in the entry
- * bundle.
- */
+/** Provides the scenario's atlas (map geometry and layout). All but the default atlas are lazy-loaded. */
 import { useEffect, useMemo, useState } from 'react';
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { Scenario } from '../../engine/index.ts';

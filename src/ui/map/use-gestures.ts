@@ -11,10 +11,7 @@ import type { PointerHandlers, Stroke } from './use-stroke.ts';
 import type { PinDragHandlers } from './use-pin-drag.ts';
 import { useViewMoves } from './use-view-moves.ts';
 
-/**
- * The pan needed to reveal a keyboard-focused value label or cable, or null if none is needed. Pointer focus never
- * pans, because its target is already visible.
- */
+/** The pan that reveals a keyboard-focused label or cable. Null if it is visible or was focused by pointer. */
 const panToReveal = (layout: MapLayout, target: Element): Point | null => {
   const part = target.closest<HTMLElement | SVGElement>('[data-host], [data-fibre]');
   if (!part?.matches(':focus-visible')) return null;
@@ -31,10 +28,7 @@ interface MapHandlers extends PointerHandlers {
   readonly onFocus: (event: FocusEvent<HTMLElement>) => void;
 }
 
-/**
- * The map's event handlers. A second finger cancels the cut being drawn and moves the map; keyboard focus pans its
- * target into view.
- */
+/** The map's event handlers. Two fingers pan and zoom; keyboard focus pans its target into view. */
 export const useMapGestures = (
   stage: RefObject<HTMLElement | null>,
   { view, layout }: MapViewport,

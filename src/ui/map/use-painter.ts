@@ -55,13 +55,9 @@ interface PainterInput {
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/**
- * How long a cut link's gap stays widened to fit a lost message's cross. Messages are lost several times a second, so
- * it would otherwise flicker.
- */
+/** How long a cut link's gap stays widened for a lost-message cross, so that frequent losses do not make it flicker. */
 const GAP_STAYS_MS = 2000;
 
-/** Sizes the canvas to the map and clears it. Returns null if there is no 2D context. */
 const cleared = (
   canvas: HTMLCanvasElement | null,
   layout: MapLayout,

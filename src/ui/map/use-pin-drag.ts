@@ -14,7 +14,6 @@ export interface DraggedPin {
 
 export interface PinDragOptions {
   readonly layout: MapLayout;
-  /** Called when a client's pin is dropped on a host. Undefined disables dragging. */
   readonly onCarry: ((client: string, host: string) => void) | undefined;
   readonly onHold: (held: boolean) => void;
   readonly onTap: (client: string) => void;
@@ -27,7 +26,7 @@ export interface PinDragHandlers {
   /** True once dragging is enabled and its code has loaded. */
   readonly ready: boolean;
   readonly cancel: () => void;
-  /** Each handler returns true if it consumed the event, which then must not reach the handlers that draw cuts. */
+  /** Each handler returns true if it consumed the event, which then must not start a cut. */
   readonly down: ConsumingHandler;
   readonly move: ConsumingHandler;
   readonly up: ConsumingHandler;

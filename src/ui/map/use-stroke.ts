@@ -176,8 +176,7 @@ export const useStroke = (options: Options): Stroke => {
       return;
     }
     const fresh = marksNow(held);
-    // Also report a line that crosses only cables that are already cut, so that the user is told it changed
-    // nothing.
+    // If the drag crossed only links that were already cut, report those, so that the user is told nothing changed.
     const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
     finish();
     if (final.length > 0) options.onEnd(final);

@@ -7,12 +7,12 @@ import { isWholeMap, moved, panned, zoomedView } from '../../render/view.ts';
 import type { MapViewTransform } from '../../render/view.ts';
 import { positionIn } from './use-stroke.ts';
 
-/** Pixels per wheel line. One notch is 100 px or three lines; a page is the size of the map. */
+/** Pixels per line of wheel movement, chosen so that a three-line notch is about 100 px. */
 const LINE = 32;
-/** Zoom per wheel pixel, in powers of two. A trackpad pinch arrives as small wheel steps with Ctrl. */
+/** Zoom (log2) per pixel of wheel movement, and of a trackpad pinch, which arrives as Ctrl+wheel. */
 const WHEEL = 1 / 500;
 const PINCH = 1 / 60;
-/** Maximum zoom per event, in powers of two. */
+/** Maximum zoom change (log2) per event. */
 const MOST_AT_ONCE = 0.6;
 
 type Change = (view: MapViewTransform) => MapViewTransform;
@@ -22,7 +22,6 @@ interface Options {
   /** If undefined, the map cannot be zoomed or panned, but a second finger still cancels the cut being drawn. */
   readonly onView: ((view: MapViewTransform) => void) | undefined;
   readonly size: ViewportSize;
-  /** True while a cut is being drawn; the wheel must not move the map then. */
   readonly drawing: boolean;
 }
 
@@ -113,7 +112,6 @@ interface PointerState {
   readonly fingers: Map<number, Point>;
   /** True from when a second finger touches until all fingers lift; touches move the map meanwhile. */
   together: boolean;
-  /** The mouse drag that is panning the map, or null. */
   drag: { readonly id: number; at: Point } | null;
 }
 
@@ -131,7 +129,7 @@ const pinched = (before: readonly Point[], after: readonly Point[], size: Viewpo
   return (view) => moved(view, lerpPoint(a, b, 0.5), lerpPoint(c, d, 0.5), factor);
 };
 
-/** Turns wheel and pointer events into zooming and panning. Gets each event before the handlers that draw cuts do. */
+/** Turns wheel and pointer events into zooming and panning. Runs before the handlers that draw cuts. */
 export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Options): ViewMoves => {
   const { view, size } = options;
   const pointers = useRef<PointerState>({ fingers: new Map(), together: false, drag: null });

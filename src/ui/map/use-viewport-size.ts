@@ -14,7 +14,6 @@ function measure(element: HTMLElement): ViewportSize | null {
   return width < 1 || height < 1 ? null : { width, height, letter: fontScaleOf(element) };
 }
 
-/** The element's size in whole pixels, or `initial` until it is measured. */
 export const useViewportSize = (
   ref: RefObject<HTMLElement | null>,
   initial: ViewportSize,

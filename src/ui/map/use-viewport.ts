@@ -21,7 +21,7 @@ export const useMapViewport = (whole: MapLayout, view: MapViewTransform): MapVie
 
 type Wash = typeof washesOf;
 
-/** The code that shades partition sides, lazy-loaded when the user first draws a cut or a partition first occurs. */
+/** Caches the lazy-loaded code that shades the sides of a partition. */
 let fetched: Wash | null = null;
 
 /** Lazy-loads the partition shading. Null until loaded; the map is usable without shading. */
@@ -42,7 +42,6 @@ const useWash = (wanted: boolean): Wash | null => {
 
 const NO_WASHES: Washes = { areas: [], seams: [] };
 
-/** Partition shading for the groups, recomputed only when the groups or cuts change. */
 export const useWashes = (
   { whole, view, layout }: MapViewport,
   groups: readonly WashGroup[],
@@ -72,10 +71,7 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 
 const NO_PLATES: Plates = { chips: [], counter: null };
 
-/**
- * Places the partition sides' labels and the quorum counter. Recomputed only when their text changes or zooming
- * and panning stop.
- */
+/** Places the partition labels and the quorum counter. Recomputed only on a text change or after a zoom or pan. */
 export const usePlates = (
   { whole, view, layout }: MapViewport,
   { chips, counter, signs }: MapModel,

@@ -19,10 +19,7 @@ import { verdictBoard } from './verdict/verdict-place.tsx';
 
 const loads = new Map<PanelId, Load<ComponentType>>();
 
-/**
- * Returns a panel's cached loader. It goes through `panels/all.ts`, which bundles most panels because users tend
- * to open several.
- */
+/** Returns a panel's cached loader. Most panels share one chunk (`panels/all.ts`), as users open several. */
 function loadOf(id: PanelId): Load<ComponentType> {
   const load =
     loads.get(id) ?? (async () => (await import('../panels/all.ts')).loadPanelComponent(id));
@@ -60,7 +57,7 @@ function useFocusBack(closed: boolean): void {
   );
   useEffect(() => {
     const { current } = opener;
-    // A value label on the map is an SVG element, which can also take the focus.
+    // Include SVG elements, since the map's labels can have the focus too.
     if (closed && (current instanceof HTMLElement || current instanceof SVGElement)) {
       current.focus({ preventScroll: true });
     }
@@ -75,7 +72,7 @@ function usePanelStack(panel: PanelId | null): PanelStack {
   return stack;
 }
 
-/** Preloads the case study page while the gallery is open, since the user is likely to open a case study next. */
+/** Preloads the case study page while the gallery is open, as the user is likely to open one next. */
 function usePreloadSystemPage(panel: PanelId | null): void {
   const { words, language } = useShell();
   useEffect(() => {
@@ -86,10 +83,7 @@ function usePreloadSystemPage(panel: PanelId | null): void {
   }, [panel, words, language]);
 }
 
-/**
- * The panel to show. "See why" needs a proof, which exists only for registers and CRDTs; other data gets the list of
- * affected operations.
- */
+/** The panel to show. "See why" works only for registers and CRDTs, so other data gets the `cases` panel. */
 function shownPanel({ panel, scenario }: State): PanelId | null {
   if (panel !== 'why') return panel;
   const { merges, isRegister } = focusOf(scenario);
@@ -100,8 +94,7 @@ export function PanelHost() {
   const panel = useApp(shownPanel);
   usePreloadSystemPage(panel);
   const stack = usePanelStack(panel);
-  // A panel may close in order to highlight a violation on the map (`moment`). Restore the focus only once that
-  // highlight is gone too.
+  // Restore the focus only once both the panel and any violation highlight that it opened (`moment`) are gone.
   useFocusBack(useApp((state) => state.panel === null && state.moment === null));
   if (panel === null) return null;
   return (

@@ -13,10 +13,7 @@ import { WhyPanel } from './why/why.tsx';
 import { internalsPanel } from './internals-panel.tsx';
 import { withPanelWords } from './panel-words.tsx';
 
-/**
- * Either a component bundled in the shared panel chunk (preloaded on first interaction), or a loader that is
- * called when the panel opens.
- */
+/** A panel's component, or a function that fetches it when the panel opens. */
 type PanelSource = ComponentType | { readonly fetch: () => Promise<ComponentType> };
 
 const cases = { fetch: async () => (await import('./cases/cases-panel.tsx')).CasesPanel };
@@ -28,7 +25,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   mistakes: { fetch: async () => (await import('./bugs/bugs-panel.tsx')).BugsPanel },
   cap: { fetch: async () => (await import('./cap/cap-panel.tsx')).CapPanel },
   cases,
-  // Alias of the cases panel: saved runs and lessons use this id for its reconciliation view.
+  // `bill` is an alias of `cases`, because saved runs and lessons use that id.
   bill: cases,
   histories: { fetch: async () => (await import('./consistency/all.ts')).HistoriesPanel },
   ladder: { fetch: async () => (await import('./consistency/all.ts')).ConsistencyModelsPanel },

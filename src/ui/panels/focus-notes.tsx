@@ -1,7 +1,4 @@
-/**
- * Notes for scenarios with several services or kinds of data: they say which one a panel describes, or that a
- * number covers them all.
- */
+/** Notes that say which of a scenario's services or kinds of data a panel's figures cover. */
 import { focusOf, focusOptions } from '../../store/run/focus.ts';
 import { FOCUS_LABELS } from '../../i18n/datatypes/focus-labels.ts';
 import { useApp, useShell } from '../base/context.ts';

@@ -3,7 +3,6 @@ import { useShallow } from 'zustand/shallow';
 import { useApp } from '../base/context.ts';
 import { usePanelWords } from './panel-words.tsx';
 
-/** Renders a dt/dd pair for use inside a description list. */
 export function HashAt() {
   const { about } = usePanelWords();
   const [at, hash] = useApp(useShallow(({ slice }) => [slice.time, slice.traceHash] as const));

@@ -6,7 +6,6 @@ import { useApp, useShell } from '../base/context.ts';
 import { RowButton } from '../base/buttons.tsx';
 import { isRemembered, remember } from './recent-panels.ts';
 
-/** Opens the inspector on the replica inspected last, else on the leader, else on the first host. */
 function openInspector({ store, actions }: App): void {
   const { inspected, slice, scenario } = store.getState();
   const host = inspected ?? slice.leader ?? scenario.hosts[0]?.id;

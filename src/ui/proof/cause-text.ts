@@ -20,7 +20,7 @@ interface Miss {
   readonly holder: string | null;
 }
 
-/** Returns the write that a violation's reader missed, or null if the engine did not identify both. */
+/** The write that was missed in a violation, and the operation that missed it. Null if either is unknown. */
 export function missedIn(evidence: EvidenceContext, { cause }: FoundViolation): Miss | null {
   const write = evidence.operations.get(cause.missed ?? -1);
   const reader = evidence.operations.get(cause.reader ?? -1);
@@ -86,10 +86,7 @@ export function causeText(
   return isOnItsWay ? words.lag(at) : words.raced(params);
 }
 
-/**
- * True if both sides of a partition acknowledged a write. One-way blocks do not count, as one side still receives from
- * the other.
- */
+/** True if both sides of a partition acknowledged a write. A one-way block does not count as a partition. */
 export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolation): boolean {
   const { kind, pair } = violation.cause;
   const missed = missedIn(evidence, violation);
@@ -112,7 +109,7 @@ export function momentText(
   return `${text.moment[fate](params)} ${text.moment.next(params)}`;
 }
 
-/** Describes a partition as the cause: the dropped message if there was one, else the replica that could not send. */
+/** Explains how a partition caused a violation: by a dropped message, or a replica that could not send. */
 function cutText(
   { cause: text }: ProofMessages,
   evidence: EvidenceContext,

@@ -1,6 +1,5 @@
 /**
- * Orders a linearizable history sequentially. Updates that build on each other form a chain with their reads, and the
- * chains are sorted by time.
+ * Finds a sequential order for a linearizable history, by chaining dependent operations and sorting the chains by time.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 import { operationsWithReplies } from '../text/evidence.ts';
@@ -16,13 +15,13 @@ const INITIAL = 0;
 const changes = ({ op, outcome }: OperationRecord): boolean =>
   op.f !== 'read' && outcome !== 'declined';
 
-/** Returns the version that an operation observed: INITIAL if it found no value, null for a write that reads nothing. */
+/** The version that an operation read: `INITIAL` if it found no value, null for a blind write. */
 const sawOf = (one: OperationRecord): number | null =>
   one.seen?.id ?? (changes(one) ? null : INITIAL);
 
 /**
- * Returns one wallet's completed operations, plus unanswered updates that were observed, in a valid sequential
- * order. `operations` must be linearizable and sorted by invocation.
+ * Returns a valid sequential order of one wallet's answered or observed operations. The input must be linearizable and
+ * sorted by invocation.
  */
 export function linearizationOf(
   operations: readonly OperationRecord[],

@@ -1,4 +1,4 @@
-/** Verdict for CRDT data, where linearizability is not checked: convergence, lost writes and the latest operations. */
+/** Reports convergence, lost writes and the latest operations for CRDT data, which need not be linearizable. */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../engine/index.ts';
 import { loadProof } from '../../i18n/catalogues.ts';

@@ -1,7 +1,4 @@
-/**
- * Highlights a violation's cause on the map (cut links, replicas, the undelivered message) and offers a way back
- * to the previous time.
- */
+/** Highlights a violation's cause on the map: the cut links, the replicas and the undelivered message. */
 import { useEffect, useMemo, useRef } from 'react';
 import type { App } from '../../store/state/app.ts';
 import { pointOnCable } from '../../render/cable-curve.ts';
@@ -62,9 +59,7 @@ export function MomentPlate(shown: ShownMoment) {
   );
 }
 
-/**
- * Returns the map highlights for a violation's cause. They render only while the playhead is at the time of that cause.
- */
+/** The map highlights for a violation's cause, drawn only while the playhead is at that time. */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
   onSigns: (layout, taken) => <HighlightedReplicas {...{ shown, layout, taken, frame }} />,
@@ -108,7 +103,7 @@ function HighlightedReplicas({
   const message = messageAt(evidence, shown, layout, frame());
   const readerNode = layout.nodes[missed.host ?? ''];
   const end = message?.died ? strings.message.died : strings.message.flying;
-  // The narrow map has no room to label a message that was never sent.
+  // Label the message or, if none was sent, the reader's node. A narrow map has no room for the latter.
   const at = message?.at ?? (layout.kind === 'wide' ? readerNode : undefined);
   return (
     <g className="moment-copies" aria-hidden="true">
@@ -133,9 +128,7 @@ interface Seen {
   readonly died: boolean;
 }
 
-/**
- * Returns the missed message's position on its link. Null if none was sent or the animation frame is not available yet.
- */
+/** The missed message's position on its link. Null if none was sent or no frame has arrived yet. */
 function messageAt(
   { scenario }: EvidenceContext,
   { moment }: ShownMoment,

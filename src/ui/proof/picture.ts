@@ -2,10 +2,7 @@ import type { ProofArrow, ProofBar, ProofShape } from '../../render/proof-layout
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
-  /**
-   * The operation's role in the proof: `misled` got the wrong reply, and would have to be ordered both before and after
-   * `clash`.
-   */
+  /** The operation's role in the proof. `misled` got the wrong reply: it must come both before and after `clash`. */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }
 
@@ -13,7 +10,7 @@ export interface ProofDiagramModel extends ProofShape {
   readonly bars: readonly PictureBar[];
 }
 
-/** The two contradictory orderings, as indices into the proof's operations. Used for both runs and imported histories. */
+/** Two orderings that contradict each other, as indices into the proof's operations. */
 interface Contradicting {
   readonly after: readonly Step[];
   readonly before: readonly Step[];
@@ -24,10 +21,7 @@ interface Step {
   readonly reader?: number;
 }
 
-/**
- * Returns each operation's role in a proof, and the arrows that order them. `blame` is the index of the operation that
- * revealed the violation.
- */
+/** Each operation's role in a proof, and the ordering arrows. `blame` indexes the one that revealed the violation. */
 export function proofRoles(
   contradiction: Contradicting | null,
   blame: number,

@@ -1,7 +1,4 @@
-/**
- * Draws a proof: each client's operations over time, and arrows for the two contradictory orderings. Arrow 1 runs
- * down the right, solid, with a circled number; arrow 2 runs up the left, dashed, with a boxed number.
- */
+/** Draws a violation's proof: each client's operations over time, and two arrows for the contradictory orderings. */
 import { useRef } from 'react';
 import { layOutProof } from '../../render/proof-layout.ts';
 import type { PlacedArrow, PlacedBar, ProofLayout } from '../../render/proof-layout.ts';
@@ -96,7 +93,7 @@ function Strips({ layout, picture, letter }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/** Marks the point after which no later event can make the history valid. */
+/** Marks the event from which the history can no longer be valid, whatever follows. */
 function Since({ layout, picture }: Part) {
   const { since, top, height } = layout;
   if (!since) return null;

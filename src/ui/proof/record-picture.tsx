@@ -9,7 +9,7 @@ import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
 import type { ProofDiagramModel } from './picture.ts';
 import { ProofPicture } from './proof-picture.tsx';
 
-/** `firstBad` is the first event at which no order explains the history, or null if unknown. */
+/** `firstBad` is the first event that makes the history invalid, or null if unknown. */
 export function RecordPicture(props: {
   readonly records: RecordMessages;
   readonly explanation: ExplanationLike;
@@ -41,8 +41,7 @@ export function recordPicture(
         bar: {
           text: `${letter(place)}: ${operationNotation(records, operation)}`,
           note: noteOf(strings, partOf(place)),
-          // Histories that record only each session's order have no timestamps, so all their operations are drawn
-          // as concurrent.
+          // A history without timestamps gets the same interval for every operation, so all look concurrent.
           call: at?.call ?? 0,
           end: at?.end ?? 1,
           part: partOf(place),

@@ -78,10 +78,7 @@ function barText({ bar }: ProofMessages, one: OperationRecord): string {
   }
 }
 
-/**
- * Returns a function that maps a time and history index to a position in the order of events. Within one
- * microsecond, interventions come first, then operations in history order.
- */
+/** Returns a function that ranks an event by time. On a tie, interventions come first, then history order. */
 function positionsOf(
   operations: readonly OperationRecord[],
   moments: readonly number[],

@@ -65,7 +65,7 @@ export const runHeadline = (evidence: EvidenceContext, violation: FoundViolation
   violationText(evidence, simplify(evidence, violation).told).headline;
 
 interface SimplifiedViolation {
-  /** The violation, reclassified as the simplest kind that the proof supports. */
+  /** The violation, with the most specific kind that its proof supports. */
   readonly told: FoundViolation;
   readonly operations: readonly OperationRecord[];
   readonly contradiction: OrderCycle | null;
@@ -80,10 +80,7 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
   return { told: simplified, operations, contradiction };
 }
 
-/**
- * Builds a violation's proof. Tries a minimal one first (the read, the write it missed and the version it saw), then
- * the full proof.
- */
+/** Builds a violation's proof, first trying just the read, the write it missed and the version it saw. */
 function explained({ operations }: EvidenceContext, violation: FoundViolation): Explained {
   const { reader, missed } = violation.cause;
   const misled = operations.get(reader ?? -1);
@@ -94,8 +91,8 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
 }
 
 /**
- * Refines a generic `order` violation to `fork`, `stale` or `backwards` from its proof. After its first violation the
- * online checker lacks the history to tell.
+ * Uses a proof to refine a generic `order` violation into `fork`, `stale` or `backwards`, which the online checker
+ * cannot always do.
  */
 function reclassify(
   violation: FoundViolation,

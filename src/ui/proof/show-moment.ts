@@ -1,7 +1,4 @@
-/**
- * Closes the panel and seeks to the time of a violation's cause. The run is unchanged, and playback later resumes where
- * it was.
- */
+/** Closes the panel and seeks to a violation's cause. Playback later resumes from where it was. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
 import type { App } from '../../store/state/app.ts';
@@ -24,8 +21,7 @@ export function showMoment(
     moment: {
       violation,
       at,
-      // Store the missed write and its reader now, because they may not have started yet at the earlier time being
-      // shown.
+      // Save the missed write and its reader now: after seeking back, the history may not include them yet.
       operations: slice.operations.filter(({ id }) => id === missed || id === reader),
       resume: moment?.resume ?? playing,
     },

@@ -1,4 +1,4 @@
-/** Says which reply would have kept the history linearizable. Returns null unless that is certain. */
+/** Says which reply would have kept the history linearizable, if that is certain. */
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { clientName, dataOf } from '../text/evidence.ts';
@@ -19,8 +19,7 @@ export function validReplyText(
 }
 
 /**
- * Returns the last update that completed before the violating operation began, whose value would have been a valid
- * reply. Null if that is not certain.
+ * The last update completed before the violating operation began, if its value was certainly a valid reply. Else null.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],

@@ -4,7 +4,6 @@ import { shortHash } from '../text/block-sentence.ts';
 import { operationName } from '../text/parts.ts';
 import type { InspectorContext } from './inspector-context.ts';
 
-/** A table of the newest blocks in a replica's chain. */
 export function BlockTable({
   seen,
   inside,

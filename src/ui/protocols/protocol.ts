@@ -23,10 +23,7 @@ export interface ProtocolUi {
   readonly Parts: ComponentType<PartsProps>;
   readonly whatRuns: (words: InsideMessages, service: ServiceModel) => SimulatedFeatures;
   readonly facts: (words: InsideMessages, service: ServiceModel) => Fact[];
-  /**
-   * Describes a protocol's default settings, in the same wording for this simulator (`ours`) and the real system
-   * that it models (`shipped`).
-   */
+  /** Describes a protocol's default settings, for the simulator (`ours`) or the real system (`shipped`). */
   readonly values: (
     words: InsideMessages,
     numbers: ServiceDefaults,

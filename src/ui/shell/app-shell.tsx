@@ -54,7 +54,7 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
 const loadTerm = async (language: ShellContext['language']) =>
   (await import('../panels/glossary/term-dialog.tsx')).loadTermDialog(language);
 
-/** Lazy-loads the glossary dialog when a term is clicked. If loading fails, any open panel stays open. */
+/** Lazy-loads the glossary dialog when a term is clicked. */
 function TermPlace() {
   const { app, screen } = useShell();
   const term = useScreen((state) => state.term);
@@ -98,10 +98,7 @@ function SharedLinkSlot() {
 
 const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-card.tsx')).EndCard;
 
-/**
- * Lazy-loads the guided intro's closing screen ahead of time, during its slow repair step. If loading fails, skips
- * to free play.
- */
+/** Preloads the guided intro's closing screen during its repair step. If that fails, skips to free play. */
 function EndPlace() {
   const actions = useActions();
   const beat = useApp((state) => state.openingStep);
@@ -166,10 +163,7 @@ const BEFORE_VERDICT: readonly (OpeningStepId | null)[] = [
 ];
 const BEFORE_MODE_CHOICE: readonly (OpeningStepId | null)[] = [...BEFORE_VERDICT, 'refused'];
 
-/**
- * Returns whether the guided intro has revealed the mode selector (`rule`) and the verdict. The verdict appears once
- * the client Ravi gets a reply.
- */
+/** Whether the guided intro has revealed the mode selector (`rule`) and the linearizability result (`verdict`) yet. */
 function revealedParts({ openingStep, facts }: State): {
   readonly rule: boolean;
   readonly verdict: boolean;
@@ -241,7 +235,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
       )}
       <Toast />
       {lesson ? <lesson.LessonBar /> : <Bar />}
-      {/* The four static maps come last in the prerendered HTML, so that on a slow connection the text appears first, without layout shift. */}
+      {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}
       {still === true && place}
     </main>
   );

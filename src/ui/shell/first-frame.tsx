@@ -1,7 +1,4 @@
-/**
- * Prerenders the guided intro's first frame at build time, with the same components that later take over. The map
- * is rendered in four sizes, and a media query picks one.
- */
+/** Prerenders the guided intro's first frame at build time, using the app's own components. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
@@ -16,10 +13,7 @@ import type { ShellContext } from '../base/context.ts';
 import { createScreen } from '../base/screen.ts';
 import { sharePaths } from './shared-paths.ts';
 
-/**
- * Map sizes for viewports of 1280 x 720, 1440 x 900, 390 x 844 and 360 x 640. A media query shows the closest in
- * aspect ratio, scaled to fit (shell.css).
- */
+/** Prerendered map sizes for 1280x720, 1440x900, 390x844 and 360x640 viewports. shell.css shows the closest. */
 const STILLS = [
   { id: 'wide-16-9', kind: 'wide', size: { width: 704, height: 624 } },
   { id: 'wide-16-10', kind: 'wide', size: { width: 792, height: 792 } },

@@ -1,7 +1,4 @@
-/**
- * Shrinks the prerendered markup without changing its look: an SVG path drawn more than once (such as a cable and
- * its outline) is defined once and referenced with <use>.
- */
+/** Shrinks the prerendered markup by defining each repeated SVG path once and referencing it with <use>. */
 
 /** Minimum length of path data to share. Shorter paths are smaller than a reference. */
 const WORTH_SHARING = 60;
@@ -10,7 +7,7 @@ const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
 /** Moves repeated paths in `markup` into its map's <defs>. `part` keeps ids unique across calls. */
 export function sharePaths(markup: string, part: number): string {
-  // Without a map there is no SVG to hold the definitions, and icon paths are short anyway.
+  // Without a map there is no SVG to hold the path definitions.
   if (!MAP.test(markup)) return markup;
   const times = new Map<string, number>();
   for (const [, , d = ''] of markup.matchAll(PATH)) times.set(d, (times.get(d) ?? 0) + 1);

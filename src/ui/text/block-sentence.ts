@@ -5,7 +5,6 @@ import type { SentenceParts, TextContext } from './parts.ts';
 export const isBlockNote = (event: Happening): event is BlockNote =>
   event.kind.startsWith('block-');
 
-/** Describes a log event from a blockchain consensus protocol. */
 export function blockSentence(
   { inside }: TextContext,
   parts: SentenceParts,

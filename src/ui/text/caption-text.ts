@@ -1,4 +1,4 @@
-/** Chooses the caption from the run's actual state, never from a fixed script. */
+/** Chooses the caption that describes the run's current state. */
 import { serialLevelIn } from '../../engine/internal.ts';
 import type { FoundViolation, Mode, OperationRecord, Scenario } from '../../engine/index.ts';
 import { strandedSites } from '../../engine/index.ts';
@@ -98,7 +98,6 @@ function agreeText(words: Messages, { facts, slice, scenario }: CaptionState): s
   });
 }
 
-/** Summarizes an in-flight payment for the guided intro's caption, before its result is known. */
 function inFlightPayment(scenario: Scenario, open: OperationRecord) {
   const client = scenario.clients[open.client]?.id ?? '';
   return { client, amount: amountAsked(open), outcome: open.outcome };
@@ -128,7 +127,7 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // Once the client Ravi's payment has succeeded, caption that instead of the client Asha's refused payment.
+  // Once client Ravi's payment has succeeded, the caption reports it instead of client Asha's refused one.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };
@@ -148,7 +147,7 @@ function refusal(words: Messages, asha: OperationFact): string {
     : words.opening.refused({ place });
 }
 
-/** After a violation, the caption explains its cause; the verdict box states the violation itself. */
+/** The guided intro's caption for the replay under AP. Once a violation is found, it explains the cause. */
 function verdictText({ opening }: Messages, { slice }: CaptionState): CaptionText {
   if (slice.verdict !== 'violated') return plainCaption(opening.replay);
   return { ...plainCaption(opening.bothToldYes), aside: opening.engineersAp };
@@ -176,8 +175,7 @@ function freeText(words: Messages, state: CaptionState): CaptionText {
   );
   if (primaries.length > 0)
     return plainCaption(free.splitBrain({ names: list(primaries, words.and) }));
-  // True if every partition side answers on its own, as AP does by default. Custom quorum levels can prevent that and
-  // need another caption.
+  // True if every partition side answers requests by itself. Custom quorum levels can prevent that even in AP.
   const alone = slice.groups.every(({ statement }) => statement === 'answers-alone');
   const votes = isVoted(mode);
   const byLevels = isTuned(mode) || (!votes && slice.groups.length > 1 && !alone);
@@ -243,7 +241,7 @@ function joinedText(words: Messages, state: CaptionState): string {
   return `${free.joined} ${isBusy ? free.cutOne : free.act}`;
 }
 
-/** Explains violations caused by replication lag or a race since the network last changed. Null if there are none. */
+/** The caption for violations caused by replication lag or a race since the network last changed, or null. */
 function whyViolated({ free }: Messages, state: CaptionState): string | null {
   const { violations, periods, epoch } = state.slice;
   // Ignore violations from before a mode switch; they belong to the previous mode.
@@ -262,7 +260,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   return raced ? free.race : free.lag;
 }
 
-/** Names the sites that have no replica and whose clients are cut off from their host. Null if there are none. */
+/** Names the replica-less sites whose clients cannot reach their host. Null if there are none. */
 export function strandedText(
   words: Messages,
   { scenario, slice }: Pick<CaptionState, 'scenario' | 'slice'>,
@@ -290,10 +288,7 @@ function outOfAction({ scenario, run, playhead, slice }: CaptionState): Readonly
 const without = (hosts: readonly string[], out: ReadonlySet<string>): readonly string[] =>
   hosts.filter((host) => !out.has(host));
 
-/**
- * Returns the caption for a partition under quorum settings: a payment needs the read and the write quorum, a
- * balance check only the read quorum.
- */
+/** The caption for a partition under custom quorums. A payment needs both quorums; a balance check only the read one. */
 function byLevelsText(words: Messages, state: CaptionState, cut: string): string {
   const { free } = words;
   const { slice } = state;
@@ -330,7 +325,7 @@ export function modeWithLevelsText(
     : rules[mode].term;
 }
 
-/** Names what is cut off: the matching named partition, else all sides except the majority (or largest) one. */
+/** Names what is cut off: the matching predefined partition, or else every side but the majority or largest. */
 export function cutOffName(words: Messages, state: CaptionState): string {
   const { slice, scenario } = state;
   const named = scenario.cuts.find(

@@ -3,7 +3,7 @@ import type { Availability, Micros, SecondSummary } from '../../engine/index.ts'
 import type { Metrics, ShownSide } from '../../store/state/state.ts';
 import { sumAvailability } from './figures.ts';
 
-/** Length of the "recent" window, in seconds. */
+/** How many of the latest seconds count as recent for the dashboard. */
 const RECENT = 3;
 
 export interface ChartPoint {
@@ -14,7 +14,7 @@ export interface ChartPoint {
 export interface SideLine {
   /** Index into `Metrics.periods`. */
   readonly period: number;
-  /** The partition side that this belongs to. Null when there is no partition. */
+  /** The partition side that this chart line is for. Null when there is no partition. */
   readonly side: ShownSide | null;
   readonly points: readonly ChartPoint[];
 }
@@ -37,14 +37,11 @@ export function requestsIn(
   });
 }
 
-/** Returns the buckets of roughly the last three seconds. Seconds without activity have no bucket. */
+/** The per-second summaries of about the last `RECENT` seconds. Idle seconds have none. */
 export const recentSeconds = ({ seconds, time }: Metrics): SecondSummary[] =>
   seconds.slice(-RECENT - 1).filter(({ at }) => at + SECOND > time - RECENT * SECOND);
 
-/**
- * Counts recent requests since the network last changed, for one side of a partition or, if `side` is null, for
- * the whole network.
- */
+/** Counts recent requests since the network last changed, for one partition side or (if null) for all. */
 export function recentRequests(metrics: Metrics, side: ShownSide | null): Availability {
   const { periods } = metrics;
   const counts = recentSeconds(metrics).flatMap((second) => requestsIn(metrics, second));
@@ -53,7 +50,7 @@ export function recentRequests(metrics: Metrics, side: ShownSide | null): Availa
   );
 }
 
-/** Returns the availability lines: one per side during each partition, joined to a single line before and after. */
+/** The availability chart's lines: one per side during a partition, and a single one otherwise. */
 export function availabilityLines(metrics: Metrics): SideLine[] {
   const { periods, seconds, time } = metrics;
   const lines = periods.map(() => new Map<ShownSide | null, ChartPoint[]>());

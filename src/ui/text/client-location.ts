@@ -32,10 +32,7 @@ export function whereIs(
   return { movedTo, place: who ? homeOf(words, who) : '' };
 }
 
-/**
- * Returns the host that a client would use if dragged to `place`: a host, a city or the client's home site. Null
- * if the client's service has no replica there.
- */
+/** The host that a client would use if dragged to `place`. Null if its service has no replica there. */
 export function hostAt(
   { scenario }: Pick<State, 'scenario'>,
   client: string,

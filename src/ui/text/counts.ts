@@ -17,21 +17,17 @@ export interface AnsweredRow {
   readonly operations: readonly OperationRecord[];
 }
 
-/** Returns the id of the row that an operation counts towards. */
 type RowFor = (asked: Pick<OperationRecord, 'place' | 'service' | 'replica'>) => string | undefined;
 type MeterState = Pick<State, 'scenario' | 'slice'>;
 
-/** Returns the finished operations invoked since the latest active cut, or all finished ones if nothing is cut. */
+/** The finished operations invoked since the current link cuts began, or all if nothing is cut. */
 export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
   const since = slice.cutSince ?? 0;
   const from = since > 0 ? slice.operations.findLastIndex((one) => one.invokedAt < since) + 1 : 0;
   return slice.operations.slice(from).filter(({ outcome }) => outcome !== null);
 }
 
-/**
- * Returns the rows of the answered-requests table: one per partition side, or one per city if there is no partition or
- * a city could be split.
- */
+/** Rows of answered-request counts: one per partition side if no city can be split, else one per city. */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;
   const { groups } = slice;
@@ -73,10 +69,7 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
   });
 }
 
-/**
- * Returns the ids of the operations in violations: those that the checker flagged, plus any other payments made from
- * the same version as a double spend.
- */
+/** Ids of the operations that the checker flagged, plus all other payments in the same double spend. */
 export function violatingOperationIds({ slice }: Pick<MeterState, 'slice'>): readonly number[] {
   const { operations, violations } = slice;
   const rivals = rivalsAmong(operations, violations).map(({ id }) => id);

@@ -11,10 +11,7 @@ export interface EvidenceContext {
   readonly operations: ReadonlyMap<number, OperationRecord>;
 }
 
-/**
- * For each fork in `violations` (two payments that started from one version), returns all acknowledged payments
- * from that version, in order, not only the two needed as proof.
- */
+/** For each double spend in `violations`, returns every acknowledged payment made from the same version. */
 export function rivalsAmong(
   operations: Iterable<OperationRecord>,
   violations: readonly FoundViolation[],
@@ -26,10 +23,7 @@ export function rivalsAmong(
   const payments = [...operations].filter(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
-  /**
-   * The payments that the checker flagged, by the version that they read. A list, because different wallets share the
-   * initial version id.
-   */
+  /** Flagged payments by the version they read. There may be several: all wallets share the initial id. */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {
     const same = blamed.get(one.seen?.id);
@@ -159,10 +153,7 @@ export function operationsWithReplies(
   return operations.filter(isServed);
 }
 
-/**
- * Orders one key's replies by following each version to the payment that replaced it. Returns null unless they
- * form a single chain.
- */
+/** Puts one key's operations in a serial order by version. Null if the versions do not form one chain. */
 export function sequentialOrder(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] | null {

@@ -29,10 +29,7 @@ export function faultTextContext(
   };
 }
 
-/**
- * Names the location of a client that uses `host`: normally that host, but the client's home site (`home`) if it uses
- * its default host remotely.
- */
+/** Names a client's location: `host`, or its home (`home`) if it uses its default host from another site. */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,
   client: string,

@@ -47,7 +47,7 @@ export const sumAvailability = (counts: readonly Availability[]): Availability =
 export const sideColour = ({ pattern }: Pick<ShownSide, 'pattern'>): string =>
   `var(--led-side-${pattern})`;
 
-/** False for a side of a partition that only stores data for other services, and so has no availability to show. */
+/** False for a partition side that serves no clients, and so has no availability to show. */
 export const hasClients = (
   { clients, services }: Scenario,
   { closed, hosts }: ShownSide,
@@ -57,7 +57,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** Returns the title of the chart of lagging replicas, which covers all data types in the displayed service. */
+/** Title of the lagging-replicas chart. It says so if the chart covers several kinds of data. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

@@ -63,7 +63,7 @@ export const paymentText = (speech: FlowWords, { to, amount }: Trail): string =>
 export const trailName = (speech: FlowWords, trail: Trail): string =>
   `${payerOf(speech, trail)}: ${paymentText(speech, trail)}`;
 
-/** Returns the payment status shown to a client, based only on the replies that it received. */
+/** Returns a payment's status as its client sees it, based only on the replies that the client received. */
 export function ticketOf(speech: FlowWords, trail: Trail): Omit<Ticket, 'more'> {
   const { phone } = speech.says;
   const { outcome: usual } = speech.words;
@@ -109,10 +109,7 @@ const REASONS = [
   'partition-limit',
 ] as const;
 
-/**
- * Says when a client whose payment is pending will next poll for its status, and how many of its earlier payments
- * are still pending.
- */
+/** Text giving a pending payment's next status poll, and the number of earlier payments still pending. */
 export function checksText(
   { says }: FlowWords,
   { nextCheckAt, earlier }: Trail,
@@ -132,10 +129,7 @@ export function callName(
   return of === undefined && isMoney ? `${verb} ${rupees(amount)}` : verb;
 }
 
-/**
- * What a call did at the called service. An undo is `done` if its target was undone or refused; a commit has no effect
- * while its target is still held.
- */
+/** A call's effect. An undo is `done` if the step was undone or refused; a commit is `none` while on hold. */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
   if (act === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
@@ -157,7 +151,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // A call that the caller stopped retrying may still have taken effect.
+  // Mark for an unanswered call: once the caller stops retrying, show whether it took effect anyway.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {

@@ -20,7 +20,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // The event's `count` is a total over all its replicas and cannot be split, so count each remaining replica once.
+    // `count` cannot be split by replica, so after filtering count one event per remaining replica.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

@@ -7,7 +7,6 @@ export const isPair =
   ([a, b]: DirectedHostPair): boolean =>
     a === from && b === to;
 
-/** Returns the pairs from `host` to every other host. `allTo` is the reverse. */
 export const allFrom = (host: string, hosts: readonly string[]): DirectedHostPair[] =>
   hosts.filter((other) => other !== host).map((other) => [host, other]);
 export const allTo = (host: string, hosts: readonly string[]): DirectedHostPair[] =>

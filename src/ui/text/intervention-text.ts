@@ -10,7 +10,6 @@ import { describeHostPairs } from './host-pairs.ts';
 
 type InterventionStatus = 'done' | 'nothing' | 'undone';
 
-/** Returns the text of a notice about an intervention, or null if this module has none for it. */
 export function interventionNoticeText(
   context: FaultTextContext,
   { key, intervention }: Notice,

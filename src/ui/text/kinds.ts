@@ -93,7 +93,7 @@ export const isMultiReplicaEvent = ({ happening }: LogEvent): boolean =>
   MULTI_REPLICA_KINDS.has(happening.kind);
 export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.happening.kind];
 
-/** Returns the repeat count to display, or 1 if the event's sentence already lists every occurrence. */
+/** The repeat count to show beside a log line, or 1 if its sentence already covers every occurrence. */
 export function repeatsOf({ count, all, happening }: LogEvent): number {
   return happening.kind === 'gathering' || count <= all.length ? 1 : count;
 }

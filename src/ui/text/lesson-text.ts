@@ -80,7 +80,7 @@ export function readingValueText(
   return unit === 'percent' ? `${value}\u00a0%` : count(value);
 }
 
-/** Formats a named metric and its value, e.g. "Ravi sees: ₹400". */
+/** Formats a metric's name and value as "name: value". */
 export const readingText = (
   context: LessonTextContext,
   name: string,

@@ -57,7 +57,6 @@ export function livesAsDrawn({ id, lon, lat }: ClientSettings): boolean {
   return at !== undefined && at[0] === lon && at[1] === lat;
 }
 
-/** True if the scenario's topology matches the hand-drawn Mumbai map, regardless of its services. */
 export function isDrawnTopology(scenario: Scenario): boolean {
   const { fibres } = scenario;
   const hosts = nodesOf(scenario);

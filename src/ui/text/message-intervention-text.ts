@@ -3,7 +3,7 @@ import type { UntimedIntervention } from '../../store/state/state.ts';
 import { personName } from '../../i18n/names.ts';
 import type { FaultTextContext } from './fault-text-context.ts';
 
-/** Names a message, e.g. "the answer to Asha" or "a copy from BKC to Worli, for Asha". */
+/** Names a network message for display, by its kind and the client or hosts involved. */
 export function messageText(context: FaultTextContext, message: MessageName): string {
   const { says: messages, words, nameOf } = context;
   const { class: messageClass, between, relayed, serves } = message;

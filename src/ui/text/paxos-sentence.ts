@@ -13,7 +13,6 @@ export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string):
 export const isPaxosNote = (event: Happening): event is PaxosNote =>
   event.kind.startsWith('paxos-');
 
-/** Describes a log event that comes from a Paxos proposer. */
 export function paxosSentence(
   { inside }: TextContext,
   parts: SentenceParts,

@@ -21,7 +21,6 @@ export const amountIn = (change: Change | Replacement): number =>
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
-/** Like `changeVerb`, but for a user's request, which may also set the value. */
 export const requestVerb = (change: Change | Replacement): 'pay' | 'add' | 'set' =>
   change.kind === 'set' ? 'set' : changeVerb(change);
 
@@ -34,8 +33,7 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A key such as `bank:account` that holds a list only records payments forwarded to another service, so it has no
-  // balance.
+  // A `service:key` list only records payments forwarded to another service, so it has no balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
@@ -72,10 +70,7 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
 });
 
-/**
- * Builds the result text for a client's operation. `host` serves the client; `shown` is the client's last known value,
- * if that is not a number.
- */
+/** Result text for an operation sent to `host`. `shown` is the client's last non-numeric value, if any. */
 export function ticketText(
   words: Messages,
   operation: OperationRecord,

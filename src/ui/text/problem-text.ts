@@ -68,7 +68,7 @@ function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
   return name === 'at' ? 'place' : name === 'count' ? 'count' : 'text';
 }
 
-/** Names a field, e.g. "Cable causeway, “At least, in ms”". Without a label, falls back to the item or the path. */
+/** Names a field for an error message, by its list item and label. Falls back to the item or the path. */
 function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
   const { says: editorText } = context;
   if (Object.hasOwn(editorText.sections, path)) {
@@ -132,7 +132,7 @@ export const draftProblemText = (
     namesIn(draft),
   );
 
-/** Explains why a link or file was rejected: a readable sentence, followed by the field's raw path. */
+/** Explains why a share link or file was rejected: a sentence, followed by the invalid field's path. */
 export function refusalText(context: ProblemTextContext, { parameters }: Notice): string {
   const { kind, field, name, withName, line, column, ...rest } = parameters;
   const path = String(field ?? '');

@@ -1,7 +1,4 @@
-/**
- * Turns log events into sentences. The switch statements are exhaustive and the texts are typed, so a new event
- * kind without a sentence does not compile.
- */
+/** Turns log events into sentences. An event kind without a sentence is a compile error. */
 import type { LogEvent, Mode, OperationId } from '../../engine/index.ts';
 import { amountAsked, ticketText, changeVerb } from './phone-text.ts';
 import { evidenceContext, violationText } from './evidence.ts';

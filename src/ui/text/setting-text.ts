@@ -2,10 +2,7 @@ import { BATCH, FLOOR_LIMIT } from '../../engine/index.ts';
 import type { KeySettings, Scenario } from '../../engine/index.ts';
 import { duration, rupees } from '../../i18n/format.ts';
 
-/**
- * Fills in `$limit` (the first card terminal's offline payment limit) and `$batch` (the first clearing centre's batch
- * interval).
- */
+/** Fills in `$limit` (a card terminal's offline limit) and `$batch` (a clearing centre's batch interval). */
 export function fillInSettings(sentence: string | undefined, { services }: Scenario) {
   const first = (kind: KeySettings['kind']) =>
     Object.values(services)

@@ -3,10 +3,7 @@ import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../../i18n/names.ts';
 
-/**
- * Returns a function that maps a site to its city. A site without hosts, or any site in a one-city scenario, maps to
- * itself.
- */
+/** Returns a site-to-city lookup. A site maps to itself if it has no hosts or there is only one city. */
 export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
   const machines = new Set(hosts.map(({ site }) => site));
   const cities = new Map(sites.map(({ id, region }) => [id, region]));
@@ -27,10 +24,7 @@ export const hasTornCities = (scenario: Scenario): boolean => {
 /** Maximum place names in a partition side's title. Beyond this, it names the first and counts the rest. */
 const MOST_NAMES = 5;
 
-/**
- * Names the given sides of a partition. A split city shows how many of its hosts are included, e.g. "Delhi, Bengaluru
- * and Mumbai (1/3)".
- */
+/** Names partition sides by their places. A split city shows its share of hosts, e.g. "Mumbai (1/3)". */
 export function sideName(
   words: Messages,
   scenario: Scenario,

@@ -1,7 +1,4 @@
-/**
- * Returns the slots of a service's replicas. A slot is a replica's index when the replicas of all services are
- * numbered consecutively.
- */
+/** Returns the indices (slots) of a service's replicas among the replicas of all services. */
 import type { Scenario } from '../../engine/index.ts';
 
 export function slotsOf({ services }: Scenario, service: string): readonly number[] {

@@ -9,7 +9,7 @@ export function levelsName({ feed: { words } }: TimelineTextContext, run: Run): 
   return levels ? capital(words.rule.levels({ writes: levels.write, reads: levels.read })) : null;
 }
 
-/** Lists the quorum levels and client count of `run` where they differ from the current run. */
+/** Lists the quorum levels and client count of `run` where they differ from those of `onScreen`. */
 export function numbersName(context: TimelineTextContext, onScreen: Run, run: Run): string {
   const { called } = context.says;
   const levels = levelsName(context, run);

@@ -27,10 +27,7 @@ function cutNamed({ words, scenario }: FaultTextContext, cut: readonly string[])
   return known ? cutName(words, known.id) : null;
 }
 
-/**
- * Describes an intervention as a noun phrase, e.g. "the repair of the harbour" (a link) or "Asha’s ₹400" (a client's
- * payment).
- */
+/** Describes an intervention as a noun phrase, e.g. "the repair of …". */
 export function interventionPhrase(
   { hand: faultContext }: Pick<TimelineTextContext, 'hand'>,
   intervention: Intervention,
@@ -68,7 +65,7 @@ export function interventionPhrases(
 
 type NameableBranch = Pick<BranchNode, 'name' | 'run' | 'until'>;
 
-/** Returns a branch's given name, or else a description of how it differs from the current run. */
+/** Returns the name that the user gave a branch, or else describes how it differs from `onScreen`. */
 export function branchDisplayName(
   context: TimelineTextContext,
   onScreen: Run,
@@ -103,7 +100,7 @@ export function branchDisplayName(
 const isAlone = (name: string, _: number, all: readonly string[]): boolean =>
   all.indexOf(name) === all.lastIndexOf(name);
 
-/** Returns unique names for branches. Duplicates get their fork time appended, then their number. */
+/** Returns unique names for branches, appending the fork time and then a number to duplicates. */
 export function branchDisplayNames(
   context: TimelineTextContext,
   onScreen: Run,
@@ -123,8 +120,8 @@ export function branchDisplayNames(
 }
 
 /**
- * Describes the most significant way in which a branch's interventions differ from the current run's. Faults and
- * repairs outrank client requests, and larger moves in time outrank smaller. Null if none differ.
+ * Describes how a branch's interventions differ most from `onScreen`'s, or null. Faults and repairs rank above client
+ * requests, and larger time shifts above smaller.
  */
 function interventionDifference(
   context: TimelineTextContext,
@@ -149,7 +146,7 @@ function interventionDifference(
   return null;
 }
 
-/** Describes a log event. A named partition is given by name, not link by link, so that it reads at a glance. */
+/** Describes a log event. A predefined partition is described by its name, rather than link by link. */
 function lineText({ feed, hand: faultContext }: TimelineTextContext, line: LogEvent): string {
   const { kind } = line.happening;
   if (kind === 'cut' || kind === 'healed') {
@@ -162,10 +159,7 @@ function lineText({ feed, hand: faultContext }: TimelineTextContext, line: LogEv
   return sentenceOf(feed, line);
 }
 
-/**
- * Describes the events at the time that the user stepped to, or the interventions at that time if no event was
- * logged.
- */
+/** Describes the log events at time `at`, or the interventions at that time if nothing was logged. */
 export function steppedText(
   context: TimelineTextContext,
   { at, lines }: Stepped,

@@ -1,7 +1,4 @@
-/**
- * Lazy-loads the formatter and texts needed only by runs with multi-step transactions (`Flow`), summed values, several
- * services or queues.
- */
+/** Lazy-loads the texts for multi-step transactions (`Flow`), summed values, multiple services and queues. */
 import { useMemo } from 'react';
 import type { Trail, Language } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
@@ -47,10 +44,7 @@ export function latestOf({ flows }: RunSummary): { client: string; id: number } 
   return latest && { client: latest[0], id: latest[1].operation.id };
 }
 
-/**
- * Returns the client whose multi-step transaction is traced: the latest to start one, unless the user has selected
- * another since.
- */
+/** The client whose transaction is traced: the last to start one, unless the user has since chosen another. */
 export function followedIn(slice: RunSummary, chosen: Screen['followed']): string | undefined {
   const latest = latestOf(slice);
   const isChosen =

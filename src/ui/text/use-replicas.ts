@@ -1,7 +1,4 @@
-/**
- * The replicas' states for the map's value labels, read from animation frames and batched with store updates to save
- * renders.
- */
+/** Replica states for the map's labels, read from animation frames and rendered together with store updates. */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { App, ReplicaFrame } from '../../store/state/app.ts';

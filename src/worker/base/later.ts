@@ -1,4 +1,4 @@
-/** Yields with a message to self: it queues behind the page's messages and, unlike a timer, is not throttled. */
+/** Defers work with a message to self, which queues behind pending messages and is never throttled. */
 export function createLater(): (work: () => void) => void {
   const { port1, port2 } = new MessageChannel();
   let pending: (() => void) | null = null;

@@ -1,6 +1,6 @@
 /**
- * Detects a killed worker, for which browsers fire no event. The worker holds a Web Lock for its lifetime, and the page
- * waits to acquire that lock. Without Web Locks (old browser, insecure origin), only a timeout detects it.
+ * Detects a killed worker, for which browsers fire no event: the worker holds a Web Lock for life, and the page waits
+ * for that lock. Without Web Locks, only a timeout detects it.
  */
 
 /** Posted by a worker once it holds its lock. Hidden from the page's other message listeners. */

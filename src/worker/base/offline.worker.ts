@@ -1,7 +1,4 @@
-/**
- * The service worker: caches all the page's files for offline use. An open page keeps its build; a newer build
- * activates once all pages are closed.
- */
+/** Service worker that caches the app for offline use. A new build activates once all tabs are closed. */
 declare const self: ServiceWorkerGlobalScope;
 /** Injected by the build: the page's files, a version that changes with any of them, and the workers' CSP. */
 declare const PAGE_FILES: readonly string[];

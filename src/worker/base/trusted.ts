@@ -1,7 +1,4 @@
-/**
- * The only place that creates workers, because the page's CSP requires a Trusted Types policy for script URLs. All URLs
- * here come from the build.
- */
+/** Creates all workers, because the CSP requires a Trusted Types policy for their build-time script URLs. */
 import { lifelineName, watchLifeline } from './lifeline.ts';
 
 /** The subset of Trusted Types used here; TypeScript's DOM library does not declare them yet. */

@@ -31,8 +31,7 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // A batch blocks the event loop, so first wait until this worker holds the Web Lock by which the page detects
-  // its death (lifeline.ts).
+  // A batch blocks the event loop, so first let this worker acquire its liveness lock (lifeline.ts).
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

@@ -33,10 +33,7 @@ export function searchForBug(question: HuntQuestion, post: (message: FromTrial) 
   post({ kind: 'none' });
 }
 
-/**
- * Returns the run with its bug moved from the scenario into `settings`, so that it can be switched off like any
- * other.
- */
+/** Moves the injected bug from the scenario into the run's `settings`, so that the user can switch it off. */
 function asSetting(run: SwarmRun, { protocol, name }: Bug): BugSearchResult['run'] {
   const scenario = structuredClone(run.scenario);
   const settings: Run['settings'] = Object.entries(scenario.services).map(([id, service]) => {

@@ -14,10 +14,7 @@ import { Worker } from '../base/trusted.ts';
 import { connect } from '../base/connect.ts';
 import type { OpenConnection } from '../base/connect.ts';
 
-/**
- * Starts a batch worker on one request and returns a function that closes it. `hear` receives its messages; `died`
- * is called on a crash, but not on close.
- */
+/** Starts a batch worker on one request. Returns a function that closes it without calling `died`. */
 export type OpenTrial = (
   question: ToTrial,
   hear: (message: FromTrial) => void,

@@ -14,10 +14,7 @@ import type {
   RunMoment,
 } from '../../engine/index.ts';
 
-/**
- * The answer to a lesson's prediction question is rechecked on this many seeds, counting from 1 and skipping the
- * lesson's own seed.
- */
+/** Number of other random seeds on which the answer to a lesson's prediction question is rechecked. */
 const SEEDS = 20;
 /**
  * Total simulated microseconds for rechecking one prediction question, so a question with a long run gets fewer
@@ -81,10 +78,7 @@ function* answersTo(question: ToExaminer, reader: LessonEvaluator): Generator<Fr
   }
 }
 
-/**
- * Returns the request handler. It keeps the last simulation, so that later requests for metrics continue it
- * instead of starting over.
- */
+/** Returns the request handler. It keeps its last simulation, so that later requests can continue it. */
 export function examiner(): (question: ToExaminer, post: (answer: FromExaminer) => void) => void {
   const reader = new LessonEvaluator();
   return (question, post) => {

@@ -3,10 +3,7 @@ import type { CustomQuorumSystem, ExperimentSample } from '../../engine/index.ts
 import type { FromTrial, MeasureQuestion } from './messages.ts';
 
 const REPORT_EVERY_MS = 250;
-/**
- * Each progress report recomputes all results. To limit that overhead, wait this many times the last report's
- * duration before the next.
- */
+/** Progress reports are costly, so wait this many times the last report's duration before the next. */
 const BACKOFF_FACTOR = 10;
 
 export function measureExperiment(

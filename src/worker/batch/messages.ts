@@ -1,7 +1,4 @@
-/**
- * Messages between the page and a batch worker, which runs many simulations in sequence. It handles one request
- * and is cancelled by closing it.
- */
+/** Messages between the page and a batch worker, which handles one request until done or closed. */
 import type { Bug, Measured, CustomQuorumSystem, Run, SwarmViolation } from '../../engine/index.ts';
 import type { Sample, Sampled } from '../../engine/internal.ts';
 

@@ -1,7 +1,4 @@
-/**
- * Simulates the on-screen run to produce its incident report, continuing the previous simulation if possible and
- * restarting otherwise.
- */
+/** Simulates the displayed run for its incident report, continuing the previous simulation if possible. */
 import { isSameRunPart } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { Watch, incidentOf } from '../../engine/internal.ts';
@@ -12,7 +9,7 @@ export interface WatchQuestion extends TimedRun {
   readonly thresholds: Thresholds;
 }
 
-/** The interventions that `run` adds to the watched run, or null unless all are later than the time simulated so far. */
+/** The interventions that `run` adds to the simulated run. Null if any lies in the time already simulated. */
 function addedTo({ simulation }: Watch, run: Run): Run['interventions'] | null {
   const { length } = simulation.run.interventions;
   const added = run.interventions.slice(length);

@@ -30,10 +30,7 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
   readonly rungs: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
 }
 
-/**
- * Checks the current run against each consistency model. The report's operations carry no values, because the page
- * already has them.
- */
+/** Checks a run against each consistency model. The report omits operation values, which the page has. */
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
   { services }: Pick<Scenario, 'services'>,

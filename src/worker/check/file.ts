@@ -1,7 +1,4 @@
-/**
- * Checks the histories in a file of any size: reads it in chunks, discards each history once checked, and posts
- * progress periodically.
- */
+/** Checks the histories in a file of any size, by streaming it and discarding each history once checked. */
 import { StreamingDecoder } from '../../scenario-io/decode.ts';
 import { findingOf, judgeRecord } from '../../history-io/check.ts';
 import { RecordReader } from '../../history-io/reader.ts';
@@ -19,7 +16,7 @@ const PIECE = 2 ** 20;
 const REPORT_EVERY_MS = 100;
 /** Maximum histories per message, so that the page can process a message between two frames. */
 const BATCH_SIZE = 100;
-/** Only this many histories are reported per verdict; the rest are just counted. */
+/** Maximum histories listed for each check result (such as ok or violated); the rest are only counted. */
 const MAX_REPORTED = 1000;
 
 class ProgressReporter {

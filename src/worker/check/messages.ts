@@ -1,7 +1,4 @@
-/**
- * Messages between the page and a checker worker. It is a separate worker, so it blocks neither the page nor the
- * simulation. It handles one request at a time and is cancelled by closing it.
- */
+/** Messages between the page and the checker worker, which handles one request at a time until closed. */
 import type {
   ReplicaConvergence,
   OperationRecord,
@@ -66,7 +63,7 @@ export type CheckFailure = 'unreadable' | 'broke';
 export type FromJudge =
   | {
       readonly kind: 'judged';
-      /** Histories checked since the last message, up to a cap per verdict. */
+      /** Histories checked since the last message. Only a limited number is listed for each check result. */
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
       /** Progress from 0 to 1: how much of the file is read, and how much of the current history is explained. */

@@ -7,7 +7,6 @@ export interface WorkerChannel {
   readonly close: () => void;
 }
 
-/** Opens a channel. `onMessage` receives the worker's messages; `died` is called if the worker crashes. */
 export type OpenChannel = (
   onMessage: (message: FromWorker) => void,
   died: () => void,

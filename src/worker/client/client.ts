@@ -1,6 +1,6 @@
 /**
- * The page's client for the engine worker. It holds the run's checkpoint and requests one frame at a
- * time. If the worker dies or is silent for two seconds of visible time, it starts another from the checkpoint.
+ * Main-thread client of the engine worker. It requests one frame at a time, and restarts a dead or silent worker from
+ * the run's checkpoint.
  */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Branch } from '../shared/slice-types.ts';
@@ -30,34 +30,25 @@ interface Hosted {
   checkpoint: RunCheckpoint;
   /** True once a complete frame of this run has been shown. */
   shown: boolean;
-  /**
-   * The scenario object as first received. Reusing it for all of the run's checkpoints keeps its identity stable,
-   * which avoids re-renders.
-   */
+  /** The scenario object as first received, reused in later checkpoints so that React does not re-render. */
   scenario: Scenario | undefined;
 }
 
 export class EngineClient {
   private readonly openChannel: OpenChannel;
-  /** Receives the run's events. Set by this worker client's current owner: the on-screen view or a prefetched run. */
+  /** Receives the run's events. Replaced when a prefetched run becomes the displayed one. */
   listener: EngineListener;
   private current: Hosted | null = null;
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
   private channel: WorkerChannel | null = null;
-  /**
-   * Messages to the worker that are deferred until the next watchdog tick (`watch`). Null means messages are
-   * posted immediately.
-   */
+  /** Messages deferred until the next watchdog tick. Null while messages are posted immediately. */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
   private runs = 0;
   private question = 0;
   private answered = 0;
   private frameAsked = false;
-  /**
-   * True if the pending frame is out of date: since it was requested, the user changed the viewed key or the open
-   * panels.
-   */
+  /** True if the user changed the viewed key or the open panels after the pending frame was requested. */
   frameOvertaken = false;
   private loading = false;
   private readonly watchdog = new Watchdog();
@@ -86,12 +77,10 @@ export class EngineClient {
     return this.current?.checkpoint ?? null;
   }
 
-  /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
   get previousCheckpoint(): RunCheckpoint | null {
     return this.before?.checkpoint ?? null;
   }
 
-  /** True once a complete frame of the current run has been shown. */
   get isShown(): boolean {
     return this.current?.shown === true;
   }
@@ -110,7 +99,6 @@ export class EngineClient {
     return this.frameAsked || this.loading;
   }
 
-  /** Replaces the current run with the one in `checkpoint`. */
   load(checkpoint: RunCheckpoint): void {
     this.studies.clear();
     this.cost = FREE;
@@ -126,8 +114,7 @@ export class EngineClient {
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // Keep the old run paused in the worker for a quick return, unless an intervention is still in flight: it would
-    // appear unexpectedly on resuming.
+    // Keep the old run paused for a quick return, unless a pending intervention would alter it unseen.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
@@ -144,10 +131,7 @@ export class EngineClient {
     this.post({ type: 'rest', runId: this.runId });
   }
 
-  /**
-   * Makes a prefetched run the displayed one. If its frame is already on the page (`isShown`), messages to the worker
-   * are deferred, to free the CPU for painting.
-   */
+  /** Displays a prefetched run. If it is already drawn (`isShown`), defers worker messages to favour painting. */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
     this.dropBefore();
@@ -157,10 +141,7 @@ export class EngineClient {
     else this.askFrame(checkpoint.playhead, true);
   }
 
-  /**
-   * Requests the frame at `time`; returns false if a request is already pending. With `sought` (a seek), no earlier
-   * frames are sent meanwhile.
-   */
+  /** Requests the frame at `time`; false if a request is pending. `sought` (a seek) skips earlier frames. */
   ask(time: Micros, sought: boolean): boolean {
     if (this.asking || this.intervening || !this.channel) return false;
     this.askFrame(time, sought);
@@ -186,7 +167,6 @@ export class EngineClient {
     });
   }
 
-  /** Sends an undo, redo or repair-all, which need only a time. */
   revise(type: 'undo' | 'redo' | 'repair-all', time: Micros): void {
     this.post({ type, runId: this.runId, question: ++this.question, time });
   }
@@ -213,7 +193,6 @@ export class EngineClient {
     this.post({ type: 'look-at', runId: this.runId, shown });
   }
 
-  /** Tells the worker whether the event log and the inspector are open. */
   attend(watching: { readonly feed: boolean; readonly inside: boolean }): void {
     const before = this.watching;
     this.watching = { ...watching };
@@ -318,8 +297,7 @@ export class EngineClient {
   }
 
   private onMessage(message: FromWorker): void {
-    // Any message shows that the worker is alive, even one about a replaced run. A code download (`fetching`) extends
-    // the timeout.
+    // Any message proves that the worker is alive. `fetching` (it is downloading code) extends the timeout.
     this.watchdog.heard(message.type === 'fetching');
     const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
     const { current } = this;

@@ -28,7 +28,6 @@ export interface EngineListener {
 
 const ignore = (): void => undefined;
 
-/** For a listener to spread, and then override what it needs. */
 export const IGNORE_ALL: EngineListener = {
   onLoaded: ignore,
   onFrame: ignore,

@@ -1,5 +1,5 @@
 const SILENCE_MS = 2000;
-/** Extra timeout per operation in the history, because a slow device takes seconds to send a long one. */
+/** Extra timeout per operation, because a slow device takes seconds to send a long history. */
 const PER_OPERATION_MS = 0.1;
 /** Timeout while the worker is loading code: before its first message, or during a fetch. */
 const LOADING_MS = 15_000;

@@ -1,7 +1,4 @@
-/**
- * Interventions are applied when their time comes, never scheduled ahead, so that clones of a simulation contain
- * no future ones.
- */
+/** Applies each intervention only when its time comes, so that simulation clones contain no future ones. */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

@@ -1,6 +1,6 @@
 /**
- * Compares the outcomes of operations in two runs at the same time. Operations match by client, request and
- * invocation time, because one extra intervention shifts the ids.
+ * Compares operation outcomes in two runs. Ids differ between runs, so operations are matched by client, request and
+ * invocation time.
  */
 import type {
   ComparedOutcome,
@@ -30,7 +30,6 @@ export function comparedOutcomeOf(
   return record.outcome ?? 'open';
 }
 
-/** Returns the operations whose outcomes differ, in order of invocation. */
 export function differingOperations(
   here: HistoryPrefix,
   there: HistoryPrefix,

@@ -1,7 +1,4 @@
-/**
- * Extra data for the map besides the displayed key's value: the value labels of other services, and each host's
- * share of a summed value.
- */
+/** Extra data for the map: the values of other services, and each host's share of a summed value. */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
@@ -9,10 +6,7 @@ import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/**
- * The key to display for a service: `inView` if the service has it, else the first client's key that it has, else its
- * first key.
- */
+/** The key to display for a service: `inView` if it has that, else a client's key, else its first key. */
 function shownKeyOf(
   { services, clients }: Scenario,
   service: string,

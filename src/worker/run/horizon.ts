@@ -1,7 +1,6 @@
 /**
- * Records, while simulating ahead, the times at which automatic playback speed should slow down: a user operation
- * or one of its messages starts or ends, the leader changes, or a planned intervention occurs. Has no effect on
- * the run.
+ * Records the upcoming times at which automatic playback should slow down: user operations and their messages, leader
+ * changes and planned interventions.
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
 import type { Outlook } from '../shared/messages.ts';
@@ -34,7 +33,7 @@ const LEADERS_EVERY: Micros = 20_000;
 export class Horizon {
   private readonly userMoments = new Moments();
   private readonly otherMoments = new Moments();
-  /** Sorted times of the planned client requests. The next field indexes the first one not yet reached. */
+  /** Sorted times of the planned client requests. `nextRequest` indexes the first one not yet reached. */
   private requestTimes: readonly Micros[] = [];
   private nextRequest = 0;
   private readonly leaders: number[] = [];

@@ -1,7 +1,4 @@
-/**
- * Keyframes are periodic clones of a simulation, so that a seek replays only a short stretch. Their spacing adapts to
- * the cost of cloning, and their number is bounded.
- */
+/** Keyframes are a bounded set of periodic simulation clones, so that a seek replays only a short stretch. */
 import type { Micros, Simulation } from '../../engine/index.ts';
 
 interface Keyframe {
@@ -12,14 +9,12 @@ interface Keyframe {
 
 const MAX_KEYFRAMES = 48;
 const MIN_KEYFRAMES = 6;
-/** Above this many operations, keep one keyframe fewer per `OPERATIONS_PER_CLONE`, which use about as much memory. */
+/** Beyond this history size, drop one keyframe per `OPERATIONS_PER_CLONE` operations to offset their memory. */
 const LARGE_HISTORY = 90_000;
 const OPERATIONS_PER_CLONE = 5000;
 /** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
-/**
- * Maximum fraction of the simulating time to spend on cloning keyframes. Copy-on-write later costs twice as much again.
- */
+/** Maximum share of simulation time spent cloning. Later copy-on-write triples the total cost. */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
 const SPACING_MAX = 20_000;

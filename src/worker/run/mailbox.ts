@@ -1,7 +1,4 @@
-/**
- * Starts the engine worker with Raft only, which is enough for the guided intro, and lazy-loads the full engine when a
- * run needs it. Messages queue meanwhile.
- */
+/** Starts the worker with Raft only, and queues messages while lazy-loading the full engine when needed. */
 import {
   composeSimulation,
   interventionNeedsFullEngine,
@@ -29,8 +26,7 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   const handle = serve({
     ...ports,
     createSimulation: (run) => {
-      // Prefer the full engine once loaded: it gives the same results as the Raft-only one and supports all later
-      // interventions.
+      // Prefer the full engine once loaded: results are the same, and it supports every intervention.
       if (fullEngine) return fullEngine(run);
       const scenario = plainRaft(run);
       if (!scenario) throw new Error('this run needs more of the engine than is here');

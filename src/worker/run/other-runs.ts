@@ -1,7 +1,4 @@
-/**
- * Caches simulations under other strategies or modes, for metrics that compare with them. They advance with the
- * playhead, and restart on rewind.
- */
+/** Caches simulations of other strategies or modes for comparison metrics. They restart on rewind. */
 import type { Simulation } from '../../engine/index.ts';
 import {
   isObserved,
@@ -18,10 +15,7 @@ type Measurement = Parameters<OtherRuns>[0];
 export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
-  /**
-   * Simulates the other strategies' or modes' runs that these metrics compare with, yielding between steps. Drops
-   * cached runs that are no longer needed.
-   */
+  /** Brings the comparison runs that `readings` need up to `simulation`'s time, and drops unneeded ones. */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();
     const keyOf = (one: Measurement): string => JSON.stringify(otherRun(one, simulation));

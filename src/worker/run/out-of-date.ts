@@ -26,10 +26,7 @@ export function outOfDate(
   return since === null ? null : simulation.now - Math.min(simulation.now, Math.max(since, seenAt));
 }
 
-/**
- * For CRDT values, which have no version ancestry: returns when the first acknowledged update missing from `known`
- * finished, or null.
- */
+/** For a CRDT: the finish time of the first acknowledged update that `known` lacks, or null. */
 function notMergedSince(
   simulation: Simulation,
   { service, key }: Pick<Focus, 'service' | 'key'>,
@@ -46,16 +43,13 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Ignore a replica's updates if their net result is already in `known`, e.g. an item was added and then removed.
+    // Skip a replica if `known` covers its last update: earlier ones may have cancelled out (add, remove).
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
 }
 
-/**
- * Binary search for the first missed item. Valid because a replica's state only grows, so all later ones are
- * missed too.
- */
+/** Binary search for the first missed item. Replica state only grows, so all later ones are missed too. */
 function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
   let [from, to] = [0, all.length - 1];
   while (from < to) {

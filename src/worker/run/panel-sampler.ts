@@ -1,7 +1,4 @@
-/**
- * Samples data for an open panel from the displayed simulation, at most five times a second and never while the
- * panel is closed.
- */
+/** Samples the displayed simulation for an open panel, at most five times a second. */
 import type { Micros, Simulation } from '../../engine/index.ts';
 
 const SAMPLE_EVERY_MS = 200;
@@ -23,7 +20,6 @@ export class PanelSampler<T> {
     this.sampledMs = -Infinity;
   }
 
-  /** Invalidates the last sample after the run has changed. */
   forget(): void {
     this.sampledAt = -1;
   }

@@ -20,10 +20,7 @@ import { livingVersions, missedBy } from './versions.ts';
  * reproducible.
  */
 export const CROSS_STAYS: Micros = 1_500_000;
-/**
- * The crosses that mark dropped background messages, such as heartbeats, vanish sooner, or they would pile up on a
- * cut link.
- */
+/** Shorter display time for the cross marking a dropped background message, so crosses do not pile up. */
 const BACKGROUND_CROSS_STAYS: Micros = 300_000;
 
 export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
@@ -131,10 +128,7 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
   return result;
 }
 
-/**
- * Staleness test for CRDTs. Updates are always in flight, so a replica counts as stale only if it lacks one from
- * across a partition.
- */
+/** CRDT updates are always in flight, so a replica is stale only if it lacks one from across a partition. */
 function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);
   if (cut.length === 0) return () => false;

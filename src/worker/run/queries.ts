@@ -1,7 +1,4 @@
-/**
- * Answers the timeline's queries: event counts, the next or previous event, and comparison with another branch.
- * Lazy-loaded with the first query. Long work is time-sliced and never affects the displayed run.
- */
+/** Answers the timeline's queries (event counts, next or previous event, branch comparison) in time slices. */
 import { casesOf, evaluate } from '../../engine/internal.ts';
 import type { CaseGroup, Reading } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
@@ -45,7 +42,7 @@ export class QueryRunner {
   private readonly jobs = new Map<RunQuery['kind'], Job>();
   /** The branch compared last, cached because the next query is likely about it at another time. */
   private other: { readonly branch: number; readonly host: RunHost } | null = null;
-  /** Cached event times for the timeline's per-column counts, which are requested repeatedly during playback. */
+  /** Cached event times for the timeline's histogram, which is requested repeatedly during playback. */
   private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
   private readonly otherRuns = new OtherRunCache();
 
@@ -151,10 +148,7 @@ export class QueryRunner {
     this.end(query, by === 'narrated' ? yield* this.rest(from, scout) : null);
   }
 
-  /**
-   * Returns the time, from `from` on, at which the replicas first reach their final values, as found by the look-ahead
-   * simulation `scout`.
-   */
+  /** Returns the first time, from `from` on, at which the replicas hold the same versions as in `scout`. */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);
     const last = versionsIn(scout);
@@ -171,10 +165,7 @@ export class QueryRunner {
     }
   }
 
-  /**
-   * Reports that the search found an event at `at`, with the log lines of that instant. The simulation `there`
-   * must have reached `at`.
-   */
+  /** Reports the event found at time `at`, with its log lines. The simulation `there` must have reached `at`. */
   private arrive(query: Of<'step'>, at: Micros, there: Simulation): void {
     const { kind, question, by, direction } = query;
     const lines = there.chronicle.filter(({ last }) => last === at);

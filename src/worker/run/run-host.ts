@@ -1,9 +1,7 @@
 /**
- * Hosts one run: simulates ahead of the playhead, produces frames for any time, and records interventions. It has
- * no messaging or clock of its own, so it also runs in Node.
- *
- * It keeps two simulations: `shown` is at the last frame, and `scout` runs ahead and leaves keyframes.
- * Interventions are applied when their time comes, never scheduled, so keyframes contain no future ones.
+ * Hosts one run: produces frames for any time and records interventions. It keeps two simulations: `shown` is at the
+ * last frame, and `scout` runs ahead and saves keyframes. It has no messaging or clock of its own, so it also runs in
+ * Node.
  */
 import {
   isSameExceptInterventions,
@@ -54,10 +52,7 @@ const SOON: Micros = 1_000_000;
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
-/**
- * After this many new operations, re-clone the displayed simulation from a keyframe, so that it shares the history's
- * memory instead of duplicating it.
- */
+/** Re-clone the displayed simulation after this many new operations, to share history memory with keyframes. */
 const WORTH_SHARING = 5000;
 
 export class RunHost {
@@ -199,10 +194,7 @@ export class RunHost {
     this.inside.forget();
   }
 
-  /**
-   * Applies interventions just after `time`, forking the run if later times were already shown. Those without
-   * effect are dropped; the rest form one undo step.
-   */
+  /** Applies interventions just after `time` as one undo step, forking if later times were already shown. */
   intervene(time: Micros, ...requested: readonly UntimedIntervention[]): InterventionResult {
     const now = Math.floor(time);
     const at = now + 1;
@@ -252,7 +244,7 @@ export class RunHost {
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
     const same = first.at - 1;
-    // If the user played on after the undo, redo would discard that stretch, so save it as a branch.
+    // If playback continued after the undo, save that part as a branch, since redo would discard it.
     if (this.frontier > this.begunAt) this.leaveBranch(same);
     this.undone = this.undone.slice(0, -1);
     const earlier = this.run.interventions.filter(({ at }) => at <= same);
@@ -289,8 +281,7 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // The page's new listener for this run has received nothing yet, so forget what the previous one was sent and had
-    // asked for.
+    // The run has a new listener, so reset what was sent to and requested by the previous one.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -316,10 +307,7 @@ export class RunHost {
     this.restartHorizon();
   }
 
-  /**
-   * Switches to a list of interventions that is identical up to time `same`, discarding what was simulated after that.
-   * Catching up to `time` happens later, in time slices.
-   */
+  /** Switches to `interventions`, which match the current ones up to `same`, and discards later simulation. */
   private replayed(
     interventions: Run['interventions'],
     same: Micros,
@@ -335,10 +323,7 @@ export class RunHost {
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
-  /**
-   * Advances the look-ahead simulation one step towards `target`. Takes the wall time before and returns the wall time
-   * after.
-   */
+  /** Advances the look-ahead simulation by one `STRIDE` towards `target`. Returns the wall time afterwards. */
   private stride(target: Micros, beforeMs: number): number {
     const { keyframes, scout } = this;
     const { wallMs } = this.ports;
@@ -386,8 +371,7 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // The displayed simulation builds its own copy of the history. Re-clone it from a keyframe periodically, so that it
-    // shares memory with the look-ahead simulation.
+    // Re-clone from a keyframe periodically, so that the history's memory is shared instead of duplicated.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

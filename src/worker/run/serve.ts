@@ -1,7 +1,4 @@
-/**
- * The engine worker's message handling, independent of the Worker API. It simulates in time slices between
- * messages; the entry point supplies the clock and the transport.
- */
+/** The engine worker's message handling, independent of the Worker API. It simulates between messages. */
 import type { Run, Simulation } from '../../engine/index.ts';
 import { FeedSender } from '../shared/feed-delta.ts';
 import type {

@@ -13,10 +13,7 @@ const REFRESH_EVERY_MS = 1000;
 /** For a long history, the interval between run summaries is 1 ms per this many operations. */
 const OPERATIONS_PER_MS = 60;
 
-/**
- * Milliseconds between run summaries. A summary restricted to some keys must rescan the whole history, so the interval
- * then grows with the history.
- */
+/** Milliseconds between run summaries. It grows with the history if each summary must rescan all of it. */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
   return wanted > SLICE_EVERY_MS && measuredPart(scenario) ? wanted : SLICE_EVERY_MS;
@@ -38,7 +35,6 @@ export class SliceThrottle {
     return this.checkedAt === now;
   }
 
-  /** Returns the summary for the displayed frame, or null if none is due. */
   next(shown: Simulation, run: Run, wallMs: number, scenario: Scenario): RunSummary | null {
     const { checkedAt, checkedMs, sentMs, key, frameAt } = this;
     const { now } = shown;
@@ -47,8 +43,7 @@ export class SliceThrottle {
     const slice = takeSlice(shown, run, scenario);
     const nextKey = sliceKey(slice);
     this.checkedMs = wallMs;
-    // During playback, skip a summary whose content is unchanged. When paused, always send it, so that its time and
-    // counts are exact.
+    // Skip an unchanged summary during playback. When paused (`frameAt === now`), send it for exact counts.
     if (nextKey === key && frameAt !== now && wallMs - sentMs < REFRESH_EVERY_MS) return null;
     this.checkedAt = now;
     this.key = nextKey;

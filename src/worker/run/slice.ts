@@ -51,7 +51,6 @@ function phoneOf(
     toldAt = record.finishedAt;
     latest = asOf(record);
   }
-  // Ignore the client's operations on other keys.
   const last = own.findLast(({ op }) => op.key === key) ?? null;
   const waits = own.some((record) => record.outcome === null && record !== last);
   return {
@@ -79,10 +78,7 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   return signs.some((shown) => shown !== null) ? signs : null;
 }
 
-/**
- * Returns what a read at each replica would return. Ages are rounded to seconds, so that the summary does not change
- * with every heartbeat.
- */
+/** What a read at each replica would return. Ages are in whole seconds, so heartbeats do not change them. */
 function looksOf(
   simulation: Simulation,
   { service, key, isBoard, settings }: Focus,
@@ -128,10 +124,7 @@ function cutSinceOf(run: Run, simulation: Simulation): Micros | null {
   return since;
 }
 
-/**
- * If a user operation is waiting for a quorum, returns how many replies its replica has and needs, from the newest
- * `gathering` log event.
- */
+/** For a user operation awaiting a quorum: how many replies its replica has, and how many it needs. */
 function gatheringOf(simulation: Simulation): RunSummary['gathering'] {
   const open = simulation.hands.filter((record) => record.outcome === null);
   if (open.length === 0) return null;
@@ -172,17 +165,14 @@ const VOLATILE_FIELDS = [
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // The lists' lengths are enough to detect a change: when a listed operation finishes, `meters` in `rest` changes too.
+  // List lengths suffice to detect changes, since an operation that finishes also changes `rest.meters`.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,
   );
 }
 
-/**
- * Returns the run summary at the simulation's current time. `run` supplies the interventions; `scenario` says
- * which service and key to summarize.
- */
+/** Summarizes the run at the simulation's current time, for the service and key that `scenario` displays. */
 export function takeSlice(
   simulation: Simulation,
   run: Run,

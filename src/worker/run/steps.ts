@@ -1,16 +1,10 @@
-/**
- * Finds the event times that the timeline's next and previous buttons jump between. They come from data that a
- * simulation records anyway, so no observer is needed.
- */
+/** Finds the event times that the timeline's Next and Previous buttons jump between. */
 import type { StepKind, Stride } from '../shared/messages.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 
-/**
- * Returns the times at which an intervention starts or ends a fault. A storm (timed message loss) gives both its
- * start and its end.
- */
+/** The times at which an intervention starts or ends a fault. A storm (timed message loss) does both. */
 export function faultTimes(intervention: Intervention): readonly Micros[] {
   if ('client' in intervention || intervention.kind === 'members') return [];
   return intervention.kind === 'storm'
@@ -65,10 +59,7 @@ export class StepReader {
 
 export const stepsOf = (simulation: Simulation): Steps => new StepReader().read(simulation);
 
-/**
- * Accumulates the times of all events that the timeline can step to in a running simulation, reading each only
- * once.
- */
+/** Accumulates a running simulation's event times, for the timeline's Next and Previous buttons. */
 export class StepKeeper {
   private readonly reader = new StepReader();
   private readonly times: Record<Stride, Micros[]> = {
@@ -88,7 +79,6 @@ export class StepKeeper {
   }
 }
 
-/** Returns the nearest moment after `from` (`direction` 1) or before it (-1), or null. */
 export function nextStep(
   moments: readonly Micros[],
   from: Micros,
@@ -112,10 +102,7 @@ function before(time: Micros, moments: readonly Micros[]): number {
   return low;
 }
 
-/**
- * Counts the events of each kind between consecutive `edges`, up to `until`. Both `edges` and the times in `steps`
- * must be ascending.
- */
+/** Counts each kind of event between consecutive `edges`, up to `until`. All times must be ascending. */
 export function stepCounts(
   steps: Steps,
   edges: readonly Micros[],

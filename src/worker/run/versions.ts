@@ -1,7 +1,4 @@
-/**
- * Version ancestry, derived from the history: an update builds on the version it saw, so following `seen`
- * backwards gives the ancestors. Used for staleness markers, not for verdicts.
- */
+/** Derives version ancestry from the version that each update read (`seen`). Used only for staleness markers. */
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
 import { INITIAL } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
@@ -41,8 +38,7 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
   const newest = newestAcknowledged(simulation, key);
-  // Include the newest acknowledged write, except on a blockchain, where it may have been rolled back. If it was not,
-  // the loop below finds it.
+  // Include the newest acknowledged write, except on a blockchain, where it may have been rolled back.
   if (newest && !agreesOnBlocks(simulation.mode(newest.service))) living.add(newest.id);
   for (const { slot } of simulation.replicas) {
     let made = simulation.operation(simulation.held(slot, key)?.id ?? INITIAL);
@@ -73,8 +69,7 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     // Stop once the chain is older than `ancestor`, to avoid walking a long run back to its start.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
     if (made.op.f === 'write') return followed(made, wanted);
-    // For an unanswered update, the history does not record which version it read. Assume that it read everything
-    // acknowledged before it began, rather than treat it as stale.
+    // An unanswered update's base version is unknown, so assume it saw all writes acknowledged before it began.
     if (!made.seen) return followed(made, wanted);
     at = made.seen.id;
   }

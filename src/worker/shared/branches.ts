@@ -11,10 +11,7 @@ import type { Branch } from './slice-types.ts';
 /** Maximum number of branches; the oldest are dropped. */
 const MAX_BRANCHES = 64;
 
-/**
- * Returns `branches` with the current run added as a branch that the user left at `leftAt`, or updated if it is already
- * there.
- */
+/** Returns `branches` with the current run added or updated, as a branch that the user left at `leftAt`. */
 export function saveBranch(
   { branches, run, frontier }: RunCheckpoint,
   leftAt: Micros,

@@ -1,7 +1,4 @@
-/**
- * Delta encoding of the event log from worker to page. Lines are only appended or get a higher count, so only new
- * and changed ones are sent.
- */
+/** Delta encoding of the event log: the worker sends only new lines and those whose repeat count grew. */
 import type { LogEvent } from '../../engine/index.ts';
 import type { Feed } from './slice-types.ts';
 
@@ -12,7 +9,6 @@ export interface FeedDelta {
   readonly changed: readonly LogEvent[];
 }
 
-/** The worker's side of the delta encoding; one per hosted run. */
 export class FeedSender {
   private sent = new Map<number, LogEvent>();
 

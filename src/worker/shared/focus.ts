@@ -1,7 +1,4 @@
-/**
- * The "focus" is the data that the page displays: one service, and those of its keys that hold the same kind of
- * value. For example, all wallets are one kind, while likes and seats are two.
- */
+/** The "focus" is the data on display: one service, and its keys that hold one kind of value (e.g. wallets). */
 import type {
   ClientSettings,
   Key,
@@ -34,14 +31,11 @@ export interface Focus {
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly addsUp: boolean;
-  /** True if the checker checks the order of replies: the value is neither a CRDT nor a log of changes. */
+  /** True if the value is checked for linearizability: it is neither a CRDT nor a log of changes. */
   readonly isRegister: boolean;
   /** The money invariant to check: that none is created, or that the ledger agrees with the replies. */
   readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
-  /**
-   * True if other services approve payments first and this one reconciles them later: a ledger, a clearing centre or an
-   * account reached through card terminals.
-   */
+  /** True if other services, such as card terminals, approve payments that this one reconciles later. */
   readonly hasFrontServices: boolean;
 }
 
@@ -60,7 +54,7 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-/** What each data type holds if its key has no unit. The others hold rupees. */
+/** The kind of value that each data type holds if its key has no unit. Unlisted types hold rupees. */
 const BARE: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
@@ -182,10 +176,7 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
   });
 }
 
-/**
- * Returns the key that a user-controlled client acts on: its own if that holds the displayed kind of data, else the
- * displayed key. Null for other clients.
- */
+/** An interactive client's key: its own if that holds the displayed kind of value, else the displayed key. */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
   if (client.key === undefined || client.workload) return null;

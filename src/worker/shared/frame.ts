@@ -1,7 +1,6 @@
 /**
- * Packs a frame (what the map draws at one instant) into a Float64Array, which transfers from worker to page
- * without copying. Layout: header {time, prefixHash, replicas, flights}, REPLICA_FIELDS per replica, then
- * FLIGHT_FIELDS per message. All fields are exact integers; `VOID` means no value.
+ * Packs a map frame into a transferable Float64Array: {time, prefixHash, replicas, flights}, then REPLICA_FIELDS per
+ * replica and FLIGHT_FIELDS per message. All are integers; `VOID` means no value.
  */
 import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/index.ts';
 
@@ -84,7 +83,7 @@ export interface FlightFrame {
   /** Endpoints: a replica's index (slot), or -(c + 1) for client c. */
   readonly from: number;
   readonly to: number;
-  /** Index of the link that the message is on, or waiting to enter; -1 on the access link of `client`. */
+  /** Index of the link that the message is on or waiting to enter; -1 between a client and its site. */
   readonly fibre: number;
   /** Index of the client whose access link the message is on, otherwise -1. */
   readonly client: number;
@@ -158,7 +157,6 @@ export function encodeFrame(frame: Frame, spare?: Float64Array): Float64Array {
   return block;
 }
 
-/** Unpacks a block made by `encodeFrame`. Throws RangeError when the block is cut short. */
 export function decodeFrame(block: Float64Array): Frame {
   const at = (i: number): number => {
     const value = block[i];

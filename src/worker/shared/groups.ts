@@ -32,7 +32,7 @@ export interface QuorumNeed {
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** Returns the hosts per region that can hold a key, capped at `perRegion` if that is set. */
+/** Returns each region's replica count: its number of hosts, capped at Dynamo's `perRegion` setting. */
 function regionsOf(scenario: Scenario, service: ServiceSettings): ReadonlyMap<string, number> {
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
   const regionOf = new Map(scenario.sites.map(({ id, region }) => [id, region ?? '']));
@@ -61,10 +61,7 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/**
- * Returns the displayed service's hosts that may store replicas: all of them or, if coordinators are separate from
- * storage, only those without clients.
- */
+/** Hosts that may store replicas: all, or only those without clients if coordinators store no data. */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -74,7 +71,7 @@ function storingHosts(scenario: Scenario): readonly string[] {
   return hosts.filter((host) => !asked.has(host));
 }
 
-/** `standIns` is true for a sloppy quorum in which other hosts can stand in for unreachable replicas. */
+/** Returns the read and write quorum sizes under `mode`, and whether fallback hosts count (`standIns`). */
 export function levelsOf(scenario: Scenario, mode: Mode) {
   const service = mainService(scenario);
   const { write, read, quorum } = resolveServiceInMode('', service, mode);
@@ -96,10 +93,7 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
   return { write: needOf(write), read: needOf(read), standIns };
 }
 
-/**
- * Counts the voters among `hosts`. With two voter groups (joint consensus), counts for the group that is further from a
- * majority.
- */
+/** Counts the voters among `hosts`. In joint consensus, uses the voter group further from a majority. */
 export function votesOf(
   deciders: Group['deciders'],
   hosts: readonly string[],
@@ -155,10 +149,7 @@ export function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/**
- * Whether each host on a partition side can read and write, given that a replica refuses reads once its data exceeds
- * the staleness bound.
- */
+/** Whether each of `hosts` can read and write, when replicas refuse reads beyond a staleness bound. */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -182,10 +173,7 @@ function withinStalenessBound(
     : [...powers, ...refusing];
 }
 
-/**
- * Returns a simulation's partition sides under these cuts, and what each can do for the displayed key.
- * `ignoresStaleness` disregards refusals due to a staleness bound.
- */
+/** Returns the partition sides under `cut`, and whether each can read and write the displayed key. */
 export function groupsIn(
   simulation: Simulation,
   cut: readonly string[],
@@ -212,16 +200,12 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Reverse first, so that on a tie the first side (such as South Mumbai) ranks as smaller and keeps its fill pattern
-  // when the other side splits.
+  // Reverse first, so that on a tie the first side ranks smaller and keeps its pattern if the other splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
 
-/**
- * Returns the partition sides that these cut links create, smallest first (one side if none). `known` supplies live
- * facts; without it, the scenario's initial settings apply.
- */
+/** The partition sides under `cut`, smallest first. Without live state (`known`), uses initial settings. */
 export function groupsOf(
   scenario: Scenario,
   cut: readonly string[],
@@ -230,16 +214,14 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // Whether a voter majority may decide what a side can do. With a running simulation (`known`), `powersFor` overrides
-  // this where it applies.
+  // True if Raft's voters apply: live state (`known`) supplies them, or the mode uses a replicated log.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Do not say what each side can do if there is no partition, or if an injected bug or another shard could make
-  // that false.
+  // Omit what each side can do if there is no partition, or if a bug or another shard could falsify it.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

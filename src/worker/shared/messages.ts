@@ -1,7 +1,4 @@
-/**
- * Messages between the page and the engine worker. Each names its run, and replies echo the request's number. The
- * page owns the playhead; the worker owns the simulation.
- */
+/** Messages between the page, which owns the playhead, and the engine worker, which owns the simulation. */
 import type {
   LogEvent,
   Intervention,
@@ -34,7 +31,6 @@ export interface RunCheckpoint {
   readonly undone: readonly (readonly Intervention[])[];
 }
 
-/** A checkpoint with no branches and nothing to redo. */
 export function checkpointOf(run: Run, playhead: Micros): RunCheckpoint {
   return { run, playhead, frontier: playhead, branches: [], undone: [] };
 }
@@ -49,14 +45,11 @@ export type UntimedIntervention = Intervention extends infer I
 export type ToWorker = { readonly runId: RunId } & RunRequest;
 
 type RunRequest =
-  /**
-   * Starts hosting a run, replacing any with this id. If `from` is given, ends that run and reuses its simulation and
-   * delta state where possible.
-   */
+  /** Starts hosting a run. If `from` is given, that run is ended and its simulation reused where possible. */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
-   * Requests the frame at `time`, or the latest simulated one before it. With `sought`, only that exact frame is
-   * wanted and progress is reported until then. `spare` is a buffer returned for reuse.
+   * Requests the frame at `time`, or the latest simulated one before it. With `sought` (a seek), only the exact frame
+   * is sent, after progress reports.
    */
   | {
       readonly type: 'frame';
@@ -77,10 +70,7 @@ type RunRequest =
       readonly question: number;
       readonly time: Micros;
     }
-  /**
-   * Replaces the run's interventions with another run's. They are not validated, since in a different mode some may
-   * have no effect.
-   */
+  /** Replaces the run's interventions with another run's, unvalidated: in this mode some may have no effect. */
   | {
       readonly type: 'adopt';
       readonly question: number;
@@ -91,7 +81,7 @@ type RunRequest =
   | { readonly type: 'watch'; readonly open: boolean }
   /** Says whether the inspector is open. While it is, frames include the replicas' internal state. */
   | { readonly type: 'inspect'; readonly open: boolean }
-  /** Sets the service and key that the map, the clients' cards and the verdict show. Does not change the run. */
+  /** Sets the service and key that the UI displays. Does not change the run. */
   | { readonly type: 'look-at'; readonly shown: Scenario['shown'] | null }
   /** Replaces the list of branches, after one was renamed or removed. */
   | { readonly type: 'branches'; readonly branches: readonly Branch[] }
@@ -106,7 +96,6 @@ export type RunQuery =
   /** Finds the next or previous event of a kind, starting at `from`. */
   | {
       readonly kind: 'step';
-      /** Request number, echoed in the reply. */
       readonly question: number;
       readonly by: Stride;
       readonly from: Micros;
@@ -114,10 +103,7 @@ export type RunQuery =
     }
   /** Cancels the pending search for the next or previous event. */
   | { readonly kind: 'no-step' }
-  /**
-   * Measures named metrics (`Reading`) at `time`. Each is serialized as JSON; `{casesOf: reading}` requests the
-   * individual cases that a metric counted.
-   */
+  /** Measures metrics at `time`. Each is a `Reading` as JSON; `{casesOf: reading}` lists what it counted. */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run at `time` with a branch, given by its id and run. */
   | { readonly kind: 'differ'; readonly branch: number; readonly run: Run; readonly time: Micros };
@@ -130,19 +116,13 @@ export interface TimelineCounts {
   readonly counts: Readonly<Record<StepKind, readonly number[]>>;
 }
 
-/**
- * The result of stepping to the next or previous event: the time reached and its events. `at` is null if there is
- * no such event.
- */
+/** The next or previous event that the timeline found. `at` is null if there is none. */
 export interface Stepped {
   readonly by: Stride;
   readonly direction: 1 | -1;
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
-  /**
-   * If there is no further event, the time at which presenter view stops: the run's start, or the time after which no
-   * replica's value changes on its own. Otherwise null.
-   */
+  /** If no event was found, where presenter view stops: the run's start, or when replica values settle. */
   readonly end: Micros | null;
 }
 
@@ -167,9 +147,7 @@ export type RunQueryResult =
 /** A summary of what is simulated ahead of the playhead. Used only to set the automatic playback speed. */
 export interface Outlook {
   readonly until: Micros;
-  /** True if a user operation is in progress. */
   readonly userOperationOpen: boolean;
-  /** True if a message of a user operation is in flight. */
   readonly userMessageInFlight: boolean;
   /** The next time at which automatic playback should slow down for an event, or null if none is known. */
   readonly nextMoment: Micros | null;
@@ -235,7 +213,7 @@ type RunReply =
 export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';
 
 export interface OperationDifference {
-  /** The operation in this run, or null if it was never invoked here. */
+  /** The operation in the current run, or null if it was invoked only in the compared branch. */
   readonly here: OperationRecord | null;
   readonly there: OperationRecord | null;
   /** The operation's outcome in each run. The two always differ. */
@@ -269,5 +247,5 @@ export interface Differences {
  */
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
 
-/** A step kind, or `narrated`: what a presenter would narrate (replies, faults, violations and user interventions). */
+/** A `StepKind`, or `narrated`: the events that presenter view stops at (replies, faults, violations, interventions). */
 export type Stride = StepKind | 'narrated';

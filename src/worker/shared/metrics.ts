@@ -19,10 +19,7 @@ export interface ShownSide extends NamedSide {
   readonly pattern: Group['pattern'];
 }
 
-/**
- * A period of the run during which the network's connectivity did not change. More than one side means that it was
- * partitioned.
- */
+/** A period with unchanged network connectivity. More than one side means a partition. */
 export interface ShownPeriod extends NamedPeriod {
   readonly sides: readonly ShownSide[];
 }

@@ -1,6 +1,6 @@
 /**
- * Packs operation records into a Float64Array. Structured cloning is several times slower for a busy minute's records,
- * and duplicates every string on the page. Parts that records share are sent once, as templates.
+ * Packs operation records into a Float64Array, which is several times faster than structured cloning. Parts that
+ * records share are sent once, as templates.
  */
 import { unboxed } from '../../engine/index.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';

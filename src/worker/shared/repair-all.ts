@@ -1,7 +1,4 @@
-/**
- * "Repair all": computes the interventions that end every active fault. It leaves out storms (timed message loss),
- * which end by themselves, and moved clients, which are not faults.
- */
+/** Computes the interventions that repair all active faults, except timed message loss, which ends by itself. */
 import { setPath } from '../../engine/index.ts';
 import type { Scenario, SetWhat, Simulation } from '../../engine/index.ts';
 import type { UntimedIntervention } from './messages.ts';

@@ -1,7 +1,4 @@
-/**
- * Delta encoding of run summaries from worker to page. Their lists can hold thousands of immutable items and only
- * grow (unless the playhead goes back), so only new or replaced items are sent.
- */
+/** Delta encoding of run summaries: their long lists mostly grow, so the worker sends only changed items. */
 import type {
   FoundViolation,
   LostWrite,
@@ -15,7 +12,6 @@ import type { RunSummary } from './slice-types.ts';
 
 export interface ListDelta<T> {
   readonly length: number;
-  /** Index and item for each position that changed. */
   readonly changed: readonly (readonly [number, T])[];
 }
 
@@ -57,20 +53,16 @@ type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seco
 
 const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [] };
 
-/**
- * True if two records of the same run are the same operation in the same state, even if they come from different
- * clones.
- */
+/** True if two records, possibly from different simulation clones, are one operation in the same state. */
 const isSameState = (sent: OperationRecord | undefined, now: OperationRecord): boolean =>
   sent?.id === now.id && sent.finishedIndex === now.finishedIndex;
 
-/** The worker's side of the delta encoding; one per hosted run. */
 export class SliceSender {
   private sent = EMPTY;
   private readonly packer = new Packer();
   private run: Run | undefined;
 
-  /** Encodes a run summary as a delta. `run` is compared by identity, which changes with every intervention. */
+  /** Encodes a summary as a delta. Pass the same `run` object only while its interventions are unchanged. */
   pack(slice: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;
     this.run = run;
@@ -103,7 +95,6 @@ function shareStrings(item: object, known: Map<string, string>): void {
   }
 }
 
-/** The page's side of the delta encoding: rebuilds each run summary from the previous one and a delta. */
 export class SliceReceiver {
   private lists = EMPTY;
   private readonly unpacker = new Unpacker();

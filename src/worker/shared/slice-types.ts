@@ -40,7 +40,6 @@ export interface Branch {
 export interface Group {
   /** The side's name in the scenario's predefined partitions (e.g. 'south'), else its sites' names. */
   readonly name: string;
-  /** Host ids. */
   readonly hosts: readonly string[];
   /** Fill pattern: 1 stripes, 2 plain, 3 dots. */
   readonly pattern: 1 | 2 | 3;
@@ -62,7 +61,7 @@ export interface Phone {
   /** The last value reported to the client, if it is not a plain number (e.g. a list or text). Otherwise null. */
   readonly shown: DisplayValue | null;
   readonly toldAt: Micros | null;
-  /** The time up to which the last reported value was certainly current. Undefined if replies carry no age. */
+  /** The time up to which the client's last value was known to be current. Absent if replies carry no age. */
   readonly asOf?: Micros;
   /** The client's last operation on its key. `outcome` is null while it is in progress. */
   readonly last: OperationRecord | null;
@@ -73,7 +72,7 @@ export interface Phone {
   readonly session: SessionStatus;
 }
 
-/** Measurements for the metrics panels that are not already fields of the run summary. See engine/measure. */
+/** The engine's measurements, minus those that `RunSummary` has as fields of its own. */
 export type Meters = Omit<
   Measures,
   | 'verdict'
@@ -93,10 +92,7 @@ export type Meters = Omit<
   readonly queues: readonly number[];
 };
 
-/**
- * Everything that the page shows about a run, except the map's animation frames. Sent at most five times a second,
- * and only on change.
- */
+/** Everything that the UI shows about a run, except the map's animation frames. */
 export interface RunSummary extends Holdings {
   readonly time: Micros;
   readonly prefixHash: number;
@@ -120,17 +116,11 @@ export interface RunSummary extends Holdings {
   readonly sold: StockSales | null;
   /** Maps each cut link's id to the cut's position in per mille. */
   readonly cuts: Readonly<Record<string, number>>;
-  /** The time of the latest cut, or null if no link is cut. */
+  /** The time since which at least one link has been cut, or null if none is. */
   readonly cutSince: Micros | null;
-  /**
-   * By replica index, the value to show on the map if it is not a plain number. Null means use the numeric values in
-   * the animation frame.
-   */
+  /** Each replica's non-numeric display value. Null if values are numbers, which come from the frame. */
   readonly signs: readonly (DisplayValue | null)[] | null;
-  /**
-   * By replica index, what a read would return now and its age in whole seconds. Undefined if the map shows stored
-   * values instead.
-   */
+  /** Each replica's current read result and its age in seconds. Absent if the map shows stored values. */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /**
    * Each host's role and replication lag. Undefined unless the service has non-voting replicas or had a forced
@@ -148,9 +138,6 @@ export interface RunSummary extends Holdings {
   readonly policyChanges?: readonly PolicyChange[];
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
-  /**
-   * Overload state: the waiting room, the clients that are retrying, and the hosts whose full queues rejected requests.
-   */
   readonly congestion?: Omit<Simulation['congestion'], 'rejections'> & {
     /** Hosts whose full queues rejected requests. `isRecent` is true if one was rejected in the last second. */
     readonly refused: readonly {
@@ -166,11 +153,10 @@ export interface RunSummary extends Holdings {
   readonly faults: Faults;
   /** Present only if the service being viewed runs multi-step transactions (`Flow`), or is called by them. */
   readonly flows?: FlowsSeen;
-  /** The recent blocks. Present only if the displayed service is a blockchain with a running replica. */
   readonly blockTree?: BlockTree;
   readonly leader: string | null;
   readonly meters: Meters;
-  /** Quorum progress ("2 of 5") while a replica is polling its peers without success. Otherwise null. */
+  /** Replies received and needed while a replica is failing to reach a quorum. Otherwise null. */
   readonly gathering: {
     readonly host: string;
     readonly have: number;
@@ -212,10 +198,7 @@ export interface ServiceInspection {
   readonly operations: ReadonlyMap<OperationId, OperationRecord>;
 }
 
-/**
- * The value label on the map for a host that coordinates multi-step transactions, or that runs a service other
- * than the one being viewed.
- */
+/** The map label of a host that coordinates transactions, or runs a service other than the displayed one. */
 export interface ServiceSign {
   readonly service: string;
   readonly key: Key;
@@ -226,7 +209,6 @@ export interface ServiceSign {
 }
 
 export interface Holdings {
-  /** Value labels for transaction coordinators and other services' hosts, keyed by host id. */
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** By host, the sum of the acknowledged writes sent to it. Only for values that are sums of writes. */
   readonly contributions?: Readonly<Record<string, number>>;

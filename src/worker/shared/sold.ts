@@ -1,4 +1,3 @@
-/** How much of a stock was actually sold, whether or not any replica knows the total. */
 import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import { focusOf } from './focus.ts';
 

@@ -35,7 +35,7 @@ export function buildDiagram(log: RunLog, simulation: Simulation, filter: Diagra
   const moments: Micros[] = [
     ...asked.flatMap(({ invokedAt, finishedAt }) => [invokedAt, finishedAt]),
     ...said.map(({ logged }) => logged.time),
-    // Client requests are already covered by their operations' times.
+    // Skip `invoke` interventions: their times are already included as operation times.
     ...interventions.flatMap(({ kind, at }) => (kind === 'invoke' ? [] : [at])),
   ];
   const stretches = stretchesOf(busyTimes(choice.drawn, moments, until), until, span, since);
@@ -87,7 +87,7 @@ const takenSpot = ({ ended, endedAt }: Passage): Spot => ({ place: ended, at: en
 
 interface Cones {
   readonly litOf: (passage: Passage) => Lit;
-  /** Says how the event with index `place` on row `line` relates causally to the selected item. */
+  /** Whether event `place` on row `line` is part of the selected diagram item, or in its causal past or future. */
   readonly at: (line: number, place: number) => Lit;
   readonly reaches: readonly CausalRange[];
 }
@@ -125,16 +125,10 @@ interface End {
 }
 
 interface Ends {
-  /**
-   * The first and last event of the selected diagram item, from which its causal past and future are traced. Null if
-   * there is none yet.
-   */
+  /** The selected diagram item's first and last event, or null if it has none yet. */
   readonly first: End | null;
   readonly last: End | null;
-  /**
-   * Ids of the messages in the selection: the selected operation's messages, or the selected message and its chain of
-   * causes.
-   */
+  /** Ids of the selected operation's messages, or of the selected message and those that caused it. */
   readonly own: ReadonlySet<number>;
 }
 

@@ -1,7 +1,6 @@
 /**
- * Lamport's happens-before (1978): the causal past and future of an event. Events are ordered within one process,
- * from a message's send to its delivery, and transitively. One pass per direction is exact, because the kernel's
- * event order respects causality.
+ * Finds an event's causal past and future (Lamport's happens-before, 1978). One pass per direction suffices, because
+ * the kernel's event order respects causality.
  */
 import type { Endpoint, Micros } from '../../engine/index.ts';
 
@@ -27,7 +26,7 @@ export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): 
   const arrived = hops
     .filter(({ taken }) => taken !== null && taken.place <= spot.place)
     .toSorted((a, b) => b.taken!.place - a.taken!.place);
-  // Process the latest deliveries first, so that every event that a message can lead to is already in the causal past.
+  // Go through deliveries latest first, so that one pass finds every chain of messages into the past.
   for (const hop of arrived) {
     if (!inPast(cone, hop)) continue;
     const known = cone.get(hop.from);

@@ -1,7 +1,4 @@
-/**
- * Replays the current run up to the requested time, logging its recent messages for the space-time diagram. Uses no
- * Worker API, so it also runs in Node.
- */
+/** Replays a run and logs its recent messages for the space-time diagram. Also runs in Node. */
 import { isSameExceptInterventions, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Simulation, SimulationOptions } from '../../engine/index.ts';
 import { RunLog } from '../../history-io/run-log.ts';
@@ -31,7 +28,6 @@ export class DiagramBuilder {
   /** True if the message log overflowed, so that its oldest messages were dropped early. */
   private crowded = false;
 
-  /** Throws the error from `createSimulation` if the run cannot be simulated. */
   constructor(run: Run, ports: DiagramBuilderPorts) {
     this.ports = ports;
     this.run = run;
@@ -86,7 +82,7 @@ export class DiagramBuilder {
 
   private makeRoom(): void {
     const { log, simulation } = this;
-    // Trim the log only once it is 25% over its limit, so that most steps need no trimming.
+    // Trim the log only once it spans 25% more than `REACH`, so that trimming is rare.
     if (simulation.now - log.since > 1.25 * REACH) log.forget(simulation.now - REACH);
     while (log.size > MAX_LOGGED_MESSAGES) {
       this.crowded = true;

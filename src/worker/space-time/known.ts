@@ -15,7 +15,7 @@ export interface Known {
   readonly until: Micros;
   /** Every message that ended after this time is included. */
   readonly since: Micros;
-  /** Messages in order of sending. */
+  /** Ordered by send time. */
   readonly passages: readonly Passage[];
   readonly passage: (id: number) => Passage | undefined;
   readonly notes: readonly LoggedNote[];
@@ -32,7 +32,7 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): K
   }
   // Sort by send time, because retransmitted messages are out of order in the log.
   passages.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
-  // The index by id is built lazily, since it is needed only when a diagram item is selected.
+  // Built lazily: only needed when a diagram item is selected.
   let byId: Map<number, Passage> | null = null;
   return {
     until,

@@ -1,7 +1,4 @@
-/**
- * Messages between the page and the diagram worker, which replays the run for the space-time diagram so that it
- * blocks neither the page nor the main simulation.
- */
+/** Messages between the page and the worker that replays the run for the space-time diagram. */
 import type {
   ChainOrigin,
   LogEvent,
@@ -37,7 +34,7 @@ export interface NoteName {
 export interface DiagramFilter {
   /** The latest time in the diagram. */
   readonly until: Micros;
-  /** How much simulated time fits in the diagram's width, where idle periods count at their collapsed size. */
+  /** Simulated time that fits in the diagram's width, after idle periods are collapsed. */
   readonly span: Micros;
   /** The service and key being viewed. Undefined if the run offers no choice of them. */
   readonly shown?: NonNullable<Scenario['shown']>;
@@ -90,10 +87,7 @@ export interface DiagramNote extends NoteName {
   readonly lit: Lit;
 }
 
-/**
- * Where the selected item's causal past ends and its causal future begins on one row. Each is null if it does not reach
- * that row.
- */
+/** Where the selected item's causal past ends and its future begins on one row; null if not on that row. */
 export interface CausalRange {
   readonly line: number;
   readonly past: Micros | null;
@@ -115,7 +109,7 @@ export interface DiagramMessageDetails {
   readonly payload: Payload;
   /** The root cause of the message's causal chain, or null for an unknown timer. */
   readonly beginning: ChainOrigin | null;
-  /** The messages that caused this one, oldest first. `earlier` counts those before them that are not listed. */
+  /** The messages that caused this one, oldest first. `earlier` counts older causes that are left out. */
   readonly chain: readonly DiagramMessage[];
   readonly earlier: number;
   /** The messages sent in response to this one's delivery. */

@@ -88,10 +88,7 @@ function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boo
   return kinds.includes(kind) && (line === null || line === slot);
 }
 
-/**
- * Returns the protocol events that match the filter. If `filter.folded`, drops repeated events unless they concern
- * a displayed client.
- */
+/** Protocol events that match the filter. `filter.folded` drops repeats, except for displayed clients. */
 export function chooseNotes(
   { notes, operation }: Known,
   filter: DiagramFilter,

@@ -1,7 +1,4 @@
-/**
- * Selects the messages that the space-time diagram draws: those matching the filter, minus repeats, up to a cap.
- * Omitted ones are counted.
- */
+/** Selects the messages that the space-time diagram draws, and counts those omitted. */
 import { clientOf } from '../../engine/index.ts';
 import type { Flight, MessageClass, Micros, OperationId } from '../../engine/index.ts';
 import type { Passage } from '../../history-io/run-log.ts';
@@ -16,10 +13,7 @@ export const AGAIN_WITHIN: Micros = 3_000_000;
 export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
-/**
- * Whether a message is drawn, or why not. `not-asked` means that it is outside the filter and is not counted as
- * omitted.
- */
+/** Whether a message is drawn, or why not. `not-asked`: outside the filter, so not counted as omitted. */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
@@ -69,10 +63,7 @@ export const isOwn = ({ people }: DiagramFilter, operation: OperationId): boolea
 class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
-  /**
-   * Records a message and returns true if it repeats the previous similar one. If `own` is not 0, compares only within
-   * that operation.
-   */
+  /** Records a message; true if it repeats the previous one of its kind (within operation `own`, if not 0). */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
     const alike = own === 0 ? kind : `${kind} ${own}`;
@@ -102,7 +93,6 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // For a client shown in the diagram (`own`), hide only retransmissions of dropped messages as repeats, never the
-  // client's retries.
+  // For a displayed client (`own`), only a resent dropped message is a repeat, and never a request.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

@@ -8,7 +8,6 @@ import type { DiagramBuilderPorts } from './diagram-builder.ts';
 
 export interface DiagramWorkerPorts extends DiagramBuilderPorts {
   readonly post: (message: FromDiagramWorker) => void;
-  /** Schedules a callback to run after pending messages have been handled. */
   readonly later: (work: () => void) => void;
 }
 

@@ -1,7 +1,4 @@
-/**
- * Chooses the time intervals that the diagram shows. A payment takes 0.1 s and the next may come a minute later,
- * so idle time is collapsed to show related events at one scale.
- */
+/** Chooses the diagram's time intervals, collapsing idle ones so that distant related events fit together. */
 import type { Micros } from '../../engine/index.ts';
 
 /** The diagram never reaches further back than this, however idle the run was. */
@@ -19,10 +16,7 @@ export type Busy = readonly [from: Micros, to: Micros];
 /** Maximum drawn width of an idle period, as a fraction of the diagram's time axis. */
 const QUIET = 1 / 12;
 
-/**
- * Returns the busy and (collapsed) idle intervals that fill a diagram of width `span` ending at `until`, in time order.
- * None starts before `since`.
- */
+/** The busy and collapsed idle intervals, between `since` and `until`, that fill a diagram of width `span`. */
 export function stretchesOf(
   busy: readonly Busy[],
   until: Micros,

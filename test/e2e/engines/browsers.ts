@@ -8,7 +8,6 @@ import { CHROMIUM_ARGUMENTS, findChromium, findFirefox, findWebKit } from '../..
 export interface BrowserDriver {
   /** Computes a run's hash in the browser. Available only on the engine test page. */
   readonly hashOf: (run: Run) => Promise<string>;
-  /** Returns the element's current text, or '' if no element matches. */
   readonly textOf: (selector: string) => Promise<string>;
   readonly press: (text: string) => Promise<unknown>;
   readonly close: () => Promise<void>;

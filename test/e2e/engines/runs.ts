@@ -20,7 +20,7 @@ const runOf = (scenario: Run['scenario'], mode?: Mode): Run => ({
 });
 
 const builtIn = BUILT_IN.flatMap((name) => MODES.map((mode) => runOf(name, mode)));
-/** These scenarios use several latency distributions, which exercise the engine's own logarithm. */
+/** These scenarios use several latency distributions, which exercise the engine's portable logarithm. */
 const published = readdirSync(PUBLISHED).map((name) =>
   runOf(JSON.parse(readFileSync(new URL(name, PUBLISHED), 'utf8')) as Scenario),
 );

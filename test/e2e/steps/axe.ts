@@ -60,7 +60,6 @@ export async function expectAccessible(page: Page): Promise<void> {
   expect(await axeViolations(page)).toEqual([]);
 }
 
-/** Injects axe into the page, unless it is there. */
 export async function injectAxe(page: Page): Promise<void> {
   if (await page.evaluate(() => 'axe' in globalThis)) return;
   // Use `evaluate`, which runs through the debugger: the page's CSP would block a script tag.

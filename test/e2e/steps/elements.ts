@@ -1,4 +1,4 @@
-/** Locators that need no catalogue, and what can be read from an element. */
+/** Locators that need no translated text, and helpers that read from elements. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 
@@ -13,7 +13,6 @@ export async function boxOf(part: Locator) {
   return { left: box.x, top: box.y, right: box.x + box.width, bottom: box.y + box.height };
 }
 
-/** Clicks the button, and returns the file that it saves. */
 export async function download(button: Locator): Promise<Buffer> {
   const saving = button.page().waitForEvent('download');
   await button.click();

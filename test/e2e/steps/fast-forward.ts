@@ -4,10 +4,7 @@ import { OPENING_STEPS } from '../../../src/store/opening/opening-steps.ts';
 
 export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ id: beat }) => beat))];
 
-/**
- * Presses Enter until the guided intro reaches the step `beat`. The check and the press happen in one browser
- * task, so a press meant for one step never lands in the next.
- */
+/** Presses Enter until the guided intro reaches step `beat`. Each check and press is atomic, so none overshoots. */
 export async function fastForwardTo(page: Page, beat: string): Promise<void> {
   await expect(async () => {
     const now = await page.evaluate(

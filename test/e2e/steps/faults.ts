@@ -19,7 +19,7 @@ export interface FaultCase {
   readonly act: (user: UserDriver) => Promise<void>;
   /** Steps that repeat the fault, if they differ from `act`. */
   readonly again?: (user: UserDriver) => Promise<void>;
-  /** Expected toasts after applying (null if there is none), undoing, and repeating to no effect. */
+  /** Expected toast texts: after applying the fault (null if none), undoing it, and repeating it to no effect. */
   readonly done: string | null;
   readonly undone: string;
   readonly nothing: string;
@@ -112,7 +112,6 @@ export class UserDriver {
     return this.way === 'touch' ? finger(this.page) : Promise.resolve(mouse(this.page));
   }
 
-  /** Drags in a straight line. For touch, nothing may lie between the start and the target. */
   async drag(from: { x: number; y: number }, to: { x: number; y: number }): Promise<void> {
     const line = [0, 1, 2, 3, 4, 5].map((i) => ({
       x: from.x + ((to.x - from.x) * i) / 5,
@@ -153,7 +152,7 @@ async function isolate(user: UserDriver): Promise<void> {
   }
 }
 
-/** Drags a storm (an area of packet loss) onto the map. `lasts` matches the label of a duration option in the panel. */
+/** Drags a packet-loss area (storm) onto the map. `lasts` matches the label of its duration option. */
 const storm =
   (lasts: RegExp) =>
   async (user: UserDriver): Promise<void> => {
@@ -193,10 +192,7 @@ async function moveClient(user: UserDriver): Promise<void> {
   );
 }
 
-/**
- * Repeats the move of a client to the Vashi site, where it already is. Its keyboard menu on the map omits that site, so
- * the fault panel is used instead.
- */
+/** Moves a client to its current site again. The map's keyboard menu omits that site, so use the fault panel. */
 async function repeatMove(user: UserDriver): Promise<void> {
   if (user.way !== 'keyboard') return moveClient(user);
   await user.part('phone');

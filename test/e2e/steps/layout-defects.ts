@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Finds text that overlaps, is clipped, is covered or overflows its box, and controls that are clipped, covered or
- * under 24 px. Runs in the browser, so it must be self-contained.
+ * Finds overlapping, clipped or covered text and controls, and controls under 24 px. Runs in the browser, so it must be
+ * self-contained.
  */
 function findDefects(): string[] {
   type Box = { left: number; top: number; right: number; bottom: number };
@@ -81,7 +81,7 @@ function findDefects(): string[] {
   const isAbove = (cover: Element, one: Element): boolean => {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
-    // A shared run's intro bar may cover content, provided that the page can be scrolled to reveal that content.
+    // The shared-link banner may cover content that the user can scroll into view.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;
@@ -95,10 +95,7 @@ function findDefects(): string[] {
       position !== 'static' || transform !== 'none' || (containerType ?? 'normal') !== 'normal'
     );
   };
-  /**
-   * Clips a box to its ancestors and the viewport, and returns the remainder and the element that cuts it off.
-   * Returns null if the box is merely scrolled out of view.
-   */
+  /** Clips a box to its ancestors and the viewport, and names what clips it. Null if it is just scrolled away. */
   const clipped = (
     one: Element,
     whole: Box,

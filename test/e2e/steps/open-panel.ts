@@ -1,7 +1,4 @@
-/**
- * Calls an action of the app's store, found through React's fiber tree. This lets a test open any panel at any
- * screen size; other tests cover the buttons that open panels. Runs in the browser.
- */
+/** Calls a store action through React's fiber tree, so that tests can open any panel at any screen size. */
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import type { PanelId } from '../../../src/store/state/panels.ts';
@@ -33,10 +30,7 @@ export async function openPanel(page: Page, panel: PanelId | null): Promise<void
   else await expect(dialog).toBeVisible();
 }
 
-/**
- * Dismisses the shared-link banner, which hides some of the bottom bar's controls. Works even before the banner
- * has rendered.
- */
+/** Dismisses the shared-link banner, which hides controls, even if it has not rendered yet. */
 export async function closeBanner(page: Page): Promise<void> {
   expect(await page.evaluate(call, ['playSent', false] as const)).toBe(true);
 }

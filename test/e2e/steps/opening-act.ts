@@ -1,7 +1,4 @@
-/**
- * Plays the guided intro step by step, asserting each step's text and the state on the map. The caller supplies
- * the user's actions.
- */
+/** Plays the guided intro with the caller's input actions, asserting each step's text and map state. */
 import { expect, test } from '@playwright/test';
 import { mumbai, MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { groupName, personName, placeName, shortPlaceName } from '../../../src/i18n/names.ts';
@@ -15,10 +12,7 @@ export interface OpeningActions {
   readonly rule: () => Promise<void>;
   readonly repair: () => Promise<void>;
   readonly end: () => Promise<void>;
-  /**
-   * With reduced motion, presses Next unless the caption already contains `unless`. Null if the guided intro
-   * advances by itself.
-   */
+  /** Presses Next unless the caption contains `unless`. Null if the guided intro advances by itself. */
   readonly next: ((unless: string | null) => Promise<void>) | null;
   /** Called with a step's name after its assertions have passed. */
   readonly saw?: (beat: string) => Promise<void>;
@@ -184,7 +178,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
     await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ left: 200 }));
-    // Check the verdict first: on a phone the mode selector soon replaces it.
+    // Check the consistency result first: on a phone the mode selector soon replaces it.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 3 }));
     const north = { side: words.inGroup.north, copies: 3, of: 5 };

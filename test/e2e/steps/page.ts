@@ -170,10 +170,7 @@ export const traffic = ({ page, words }: Visit, level: TrafficLevel): Locator =>
     .getByRole('radiogroup', { name: words.traffic.label })
     .getByRole('radio', { name: words.traffic[level], exact: true });
 
-/**
- * Skips the guided intro and waits until free play accepts input. Background traffic is turned off unless
- * `traffic` is set, which keeps the default light traffic.
- */
+/** Skips the guided intro and waits for free play. Background traffic is off unless `traffic` is set. */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
   if (options.traffic !== true) await withoutTraffic(on);
   await expect(async () => {

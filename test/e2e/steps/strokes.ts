@@ -125,7 +125,6 @@ export async function finger(page: Page): Promise<Finger> {
   };
 }
 
-/** Drags the pointer through the points of `line`. Calls `before` just before releasing it. */
 export async function draw(
   pen: Pen,
   line: readonly Point[],

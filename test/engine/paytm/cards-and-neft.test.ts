@@ -62,7 +62,7 @@ describe('a partitioned card terminal', () => {
           ),
       },
     ],
-  ])('is detected as buggy if %s', (_, buggy) => {
+  ])('gives wrong results under an injected bug: %s', (_, buggy) => {
     // The issuer receives and applies the terminal's requests, but its replies are blocked.
     const withRepliesBlocked = (kinds: Kinds) => {
       const run = started(threeCityScenario(cards(5000, 500)), 1, kinds);

@@ -84,10 +84,7 @@ export const wallet = (keys: Omit<KeySettings, 'kind'>, mode: 'ap' | 'cp' = 'ap'
   },
 });
 
-/**
- * Services for one account, replicated on all three hosts, with a single-host front end (such as a card terminal)
- * in each city.
- */
+/** Services for one account replicated on three hosts, plus a front end (e.g. a card terminal) per city. */
 function bank(name: string, books: KeySettings, frontEnd: KeySettings, balance: number): Services {
   const key = `${name}:one`;
   const frontEnds = CITIES.map((host): [string, ServiceSettings] => [
@@ -180,10 +177,7 @@ export function startWithFaults(
   return started(scenario, seed, kinds);
 }
 
-/**
- * Returns as JSON the first of `numRuns` random plans for which `holds` is false, or null. Exceptions propagate
- * rather than count as counterexamples.
- */
+/** The first of `numRuns` random fault plans for which `holds` is false, as JSON, or null. Errors propagate. */
 export function findFailingPlan(
   holds: (plan: FaultPlan) => boolean,
   numRuns: number,

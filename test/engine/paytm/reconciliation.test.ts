@@ -32,10 +32,7 @@ const SERVICE_SETUPS = {
   neft: neft(),
 };
 
-/**
- * Computes the money paid out but not covered by the balance, independently of the engine, from replies and
- * replica balances. NaN if replicas disagree.
- */
+/** Money paid out but not covered by the balance, computed without the engine. NaN if replicas disagree. */
 function difference(run: Simulation): number {
   const [[service, { initial }]] = Object.entries(run.scenario.services) as [
     [string, Simulation['scenario']['services'][string]],
@@ -78,7 +75,7 @@ test.each(Object.entries(SERVICE_SETUPS))(
   },
 );
 
-// Guard against a vacuous pass of the previous test: its random runs must cover every kind of conflict.
+// Ensures that the previous test, which shares these runs, did not pass vacuously.
 test('the random runs produce every kind of conflict', () => {
   expect([...kindsIn].sort()).toEqual([
     'below-zero',

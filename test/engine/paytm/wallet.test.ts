@@ -58,8 +58,7 @@ describe('a ledger with escrow rights', () => {
     },
   );
 
-  // A switch from CP carries over uncommitted log entries too, which can overdraw the ledger. So check only the
-  // acknowledged payments.
+  // Check only acknowledged payments: leaving CP also keeps uncommitted entries, which can overdraw.
   test(
     'acknowledges no more than the initial balance across a switch to CP and back',
     { timeout: LONG },
@@ -117,7 +116,7 @@ describe('a ledger with escrow rights', () => {
     pay(100, 'wallet-a', 201);
     pay(200, 'wallet-a', 200);
     pay(300, 'wallet-a', 1);
-    // A third of the remaining Rs 400, in whole rupees.
+    // Replica a's new share after rebalancing: about a third of the remaining Rs 400.
     pay(1500, 'wallet-a', 132);
     act(1600, { kind: 'cut', fibres: A_OFF });
     pay(5000, 'wallet-a', 1);

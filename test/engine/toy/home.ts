@@ -1,7 +1,4 @@
-/**
- * A minimal test-only protocol: the first replica stores everything, and the others forward requests to it. Shows
- * that a ProtocolRecord is all that the engine needs.
- */
+/** A minimal test protocol, in which replica 0 stores everything. Shows that a ProtocolRecord suffices. */
 import * as v from 'valibot';
 import type {
   HeldVersion,

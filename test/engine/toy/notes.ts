@@ -1,7 +1,4 @@
-/**
- * A minimal test-only data type with state beyond a number: a purse of banknotes that gives no change. Shows that
- * a Kind record is all that the engine needs.
- */
+/** A minimal test data type: a purse of banknotes that gives no change. Shows that a Kind record suffices. */
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
 import type { Content } from '../../../src/engine/model.ts';
 

@@ -220,14 +220,12 @@ export class Cluster {
       .filter((note): note is Extract<DynamoNote, { kind: Kind }> => note.kind === kind);
   }
 
-  /** Invokes `op`, then delivers every message. */
   perform(replica: ReplicaId, op: Operation, joined?: Joined): OperationId {
     const id = this.invoke(replica, op);
     this.deliverAll(joined);
     return id;
   }
 
-  /** Delivers a request, and then the answer to it. */
   exchange(from: ReplicaId, to: ReplicaId, kind?: DynamoMessage['kind']): void {
     this.deliver(from, to, kind);
     this.deliver(to, from);

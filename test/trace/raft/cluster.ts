@@ -1,7 +1,4 @@
-/**
- * A Raft test cluster without kernel, latency or randomness, for golden traces and paper tests. The caller
- * controls delivery, loss, disk syncs and timeouts. Raft's five safety invariants are checked after every step.
- */
+/** A manually driven Raft test cluster that checks Raft's five safety invariants after every step. */
 import { operationId } from '../../../src/engine/model.ts';
 import type {
   HeldVersion,
@@ -47,12 +44,12 @@ export interface Seat {
   journal: RaftRecord[];
   /** Number of journal records that are durable. */
   synced: number;
-  /** Number of journal records that must be synced before the replica's blocked messages and replies are released. */
+  /** Number of journal records that must be synced before blocked messages and replies are released. */
   awaited: number;
   /** While true, the disk does not sync and effects that depend on a sync are blocked. */
   diskHeld: boolean;
   readonly blocked: (() => void)[];
-  /** The latest record for which the replica expects a `synced` input. */
+  /** The latest record whose disk sync the replica has asked to be notified of. */
   announced: RaftRecord | null;
   readonly timers: Map<RaftTimer, readonly [Micros, Micros]>;
 }
@@ -113,7 +110,6 @@ export class Cluster {
     for (const id of members) this.restart(id);
   }
 
-  /** Returns a replica's state. Throws if the replica is down. */
   state(id: ReplicaId): RaftState {
     const { state } = this.seat(id);
     if (!state) throw new Error(`replica ${id} is down`);
@@ -186,7 +182,6 @@ export class Cluster {
     this.lost.push(envelope);
   }
 
-  /** Delivers messages, oldest first, until none is in flight. */
   stabilize(): void {
     for (let steps = 0; this.inFlight.length > 0; steps++) {
       if (steps > STEPS_AT_MOST) throw new Error('the replicas never fall silent');
@@ -236,27 +231,23 @@ export class Cluster {
     if (record) this.step(id, { kind: 'synced', now: this.clock(id), record });
   }
 
-  /** Elects `id` by firing its election timer and delivering all messages. Throws if it loses. */
   elect(id: ReplicaId): void {
     this.timeout(id);
     this.stabilize();
     if (this.state(id).role.kind !== 'leader') throw new Error(`n${id} was not elected`);
   }
 
-  /** Invokes an operation, then delivers every message. */
   perform(id: ReplicaId, op: Operation, client = 0, ordinal?: number): number {
     const operation = this.invoke(id, op, client, ordinal);
     this.stabilize();
     return operation;
   }
 
-  /** Delivers a request, and then the answer to it. */
   exchange(from: ReplicaId, to: ReplicaId, kind?: RaftMessage['kind']): void {
     this.deliver(from, to, kind);
     this.deliver(to, from);
   }
 
-  /** Runs a whole round of heartbeats. */
   heartbeat(id: ReplicaId): void {
     this.timeout(id, 'heartbeat');
     this.stabilize();
@@ -343,7 +334,6 @@ export class Cluster {
   }
 }
 
-/** Returns a cluster whose leader is n0. */
 export function elected(options: ClusterOptions): Cluster {
   const cluster = new Cluster(options);
   cluster.elect(0);

@@ -23,10 +23,7 @@ interface Transfer {
 
 /** Maximum search steps for finding the transfers behind a wrong total. Beyond it, none is blamed. */
 const TRIES = 100_000;
-/**
- * Maximum number of transfers to consider as the cause of a wrong total. With more, some combination always fits
- * by chance.
- */
+/** Maximum transfers considered as the cause of a wrong total. With more, some subset fits by chance. */
 const SUSPECTS = 500;
 
 export function judgeBank(
@@ -63,8 +60,7 @@ export function judgeBank(
     if (read.call > lastCorrect.call) lastCorrect = { accounts, call: read.call };
   }
   const judged = invariant(checked, breaches);
-  // Finding the transfers to blame needs a search, so do it only for the two violations that are reported: the
-  // first and the worst.
+  // Finding the transfers to blame is slow, so do it only for the first and the worst violation.
   const explained = (shown: Breach<BankBreach> | null): Breach<BankBreach> | null =>
     shown && { ...shown, blame: blames.get(shown)?.() ?? [] };
   return { ...judged, first: explained(judged.first), worst: explained(judged.worst) };

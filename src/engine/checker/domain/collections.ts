@@ -12,7 +12,7 @@ export type SetBreach = 'lost' | 'duplicate';
 export interface SetJudged extends InvariantJudgement<SetBreach> {
   /** Number of known elements that were temporarily missing from reads. */
   readonly stale: number;
-  /** Number of acknowledged elements with no later read. */
+  /** Number of acknowledged elements that could not be checked because no read followed their add. */
   readonly neverRead: number;
 }
 

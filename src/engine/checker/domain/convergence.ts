@@ -1,8 +1,8 @@
 /**
- * Checks sets and counters that only guarantee convergence (Maelstrom's g-set, broadcast, g-counter and pn-counter). A
- * read may be stale but must not show anything that was never added, and final reads must show everything. If no read
- * is marked as final, those after which no other read began count as final (as in Jepsen's set-full). Another process's
- * stale last read then makes the verdict unknown, since its replica may still catch up.
+ * Checks sets and counters that guarantee only convergence (as in Maelstrom). Reads may be stale but must show nothing
+ * that was never added; final reads must show everything. Unless some are marked final, a read is final if no other
+ * began after it (Jepsen's set-full). If another process's last read is stale, the result is unknown: its replica may
+ * still catch up.
  */
 import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
@@ -16,25 +16,19 @@ export interface ConvergenceBreach {
   /** Operation indices of the read, and of the operation that added or first returned the element. */
   readonly read: number;
   readonly source: number | null;
-  /**
-   * For a set, the offending element. For a counter, the valid value nearest to the one read; null if the one read
-   * falls in a gap between valid values.
-   */
+  /** Set: the offending element. Counter: the nearest valid value, or null if the read lies between valid ones. */
   readonly value: unknown;
 }
 
 export interface ConvergenceJudgement extends Judgement {
-  /** Why the verdict is unknown: no read after the adds ended (`unsettled`), or a replica lags (`behind`). */
+  /** Why the check is undecided: no read came after the last add (`unsettled`), or a replica lags (`behind`). */
   readonly why?: 'unsettled' | 'behind';
   readonly divergence: ConvergenceBreach | null;
   /** Number of acknowledged adds with no final read after them. */
   readonly unchecked: number;
   /** Processes whose last read began after the last add and is stale. */
   readonly behind: readonly (number | string)[];
-  /**
-   * True if the processes' last reads disagree although they follow the last acknowledged add. An add with no reply can
-   * cause this.
-   */
+  /** True if reads made after the last acknowledged add disagree, which an unanswered add can cause. */
   readonly isDiffering: boolean;
 }
 
@@ -45,7 +39,7 @@ type Operations = readonly RecordedOperation[];
 
 interface Findings {
   readonly unexpected: readonly ConvergenceBreach[];
-  /** Returns a divergence for each read that misses an add known before the read began. */
+  /** Returns a breach for each read that misses an element acknowledged or seen before the read began. */
   stale(reads: Operations): readonly ConvergenceBreach[];
 }
 
@@ -150,7 +144,7 @@ function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): 
   return { unexpected, stale };
 }
 
-/** Extends the subset sums by `amount`. Returns null if there are too many or they are not exact integers. */
+/** Adds `amount` to the set of possible sums. Null if there are too many sums or one is not a safe integer. */
 function withAddition(sums: Set<number>, amount: number): Set<number> | null {
   if (amount === 0) return sums;
   for (const sum of Array.from(sums)) {
@@ -162,7 +156,7 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
 
 function ofCounter(first: number, adds: Operations, reads: Operations): Findings {
   const unexpected: ConvergenceBreach[] = [];
-  // Track the values that a read may return: its replica may have received any subset of the adds invoked so far.
+  // A read may return the initial value plus any subset of the adds invoked so far. Track those sums.
   let [low, high, next] = [first, first, 0];
   let sums = Number.isSafeInteger(first) ? new Set([first]) : null;
   for (const { index: read, answered, end } of reads.toSorted((a, b) => a.end - b.end)) {

@@ -20,7 +20,6 @@ export interface Breach<Kind extends string> {
 export interface InvariantJudgement<Kind extends string> {
   /** `unknown` if there was nothing to check yet. */
   readonly verdict: Verdict;
-  /** Number of results or elements checked. */
   readonly checked: number;
   readonly breaches: number;
   readonly first: Breach<Kind> | null;

@@ -66,10 +66,7 @@ export function judgeRecordedDomain(
   return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
-/**
- * Checks for double bookings one key at a time, because converting a whole long history to operation records would
- * put pressure on the GC.
- */
+/** Checks for double bookings one key at a time: converting a long history at once would strain the GC. */
 function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],

@@ -19,7 +19,7 @@ export class CollectionMachine<State> implements Machine {
   private readonly object: Sequential<State>;
   private readonly states: State[];
   private readonly stateNumbers = new Numbering();
-  /** For each action number, one operation with that action's arguments and result. */
+  /** One representative operation per action number. An action is a distinct pair of arguments and result. */
   private readonly operations: RecordedOperation[] = [];
   private readonly wanted: unknown[] = [];
   private readonly wantNumbers = new Numbering();

@@ -1,7 +1,4 @@
-/**
- * Sequential specifications of the collection models. States that differ only in values that no operation observed
- * are merged.
- */
+/** Sequential specifications of collections. States that differ only in unobserved values are merged. */
 import { firstUnder } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 
@@ -28,8 +25,8 @@ const same = (a: unknown, b: unknown): boolean =>
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
 /**
- * Sequential specification of a string with get, put and append. Strings that no read's result starts with are
- * equivalent, so they share the state null.
+ * Sequential specification of a string (get, put, append). Null stands for all strings that are not a prefix of any
+ * read's result.
  */
 export function appendable(init: unknown, operations: Operations): Sequential<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';

@@ -1,29 +1,23 @@
 /**
- * Memoizes the configurations (linearized operations plus state) that the search has visited (Lowe 2017). One that
- * differs from a known one only by using more operations of unknown outcome counts as visited.
+ * Memoizes the configurations (linearized operations plus state) that the search has visited (Lowe 2017). Using extra
+ * operations of unknown outcome does not make a configuration new.
  */
 
-/** Store size in integers beyond which nothing is added. The search stays correct but slows down. */
+/** Maximum size of the memo, in integers. Once it is full, the search stays correct but slows down. */
 const MOST = 2 ** 25;
 const HEADER = 3;
 
 export class Configurations {
   /** Offset of each bucket's newest entry; 0 if the bucket is empty. */
   private buckets = new Int32Array(64);
-  /**
-   * Each entry holds: the offset of the next entry in its hash bucket, its hash, the length of the `same` array, then
-   * the arrays `same` and `spent` (see `add`).
-   */
+  /** Entry layout: offset of the bucket's next entry, hash, length of `same`, then `same` and `spent` (see `add`). */
   private store = new Int32Array(1024);
   /** Entries compared so far. This dominates the cost when many operations have unknown outcomes. */
   compared = 0;
   private used = 1;
   private count = 0;
 
-  /**
-   * Adds a search configuration. Returns false if an equal one is already stored that used the same or fewer operations
-   * of unknown outcome (`spent`).
-   */
+  /** Adds the configuration `same`. False if it is already stored with no more unknown-outcome operations `spent`. */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);
     const { store } = this;

@@ -24,7 +24,7 @@ interface Write {
   readonly end: number;
 }
 
-/** Maximum number of operations to search for a cycle. A larger cycle would be too long for a person to follow. */
+/** Maximum number of operations to search for a cycle; a longer cycle would be unreadable. */
 const MOST = 40;
 
 /** Finds an ordering cycle. Empty if a value has several possible writers or the model has no overwrites. */
@@ -73,7 +73,7 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // The matched appends do not exactly make up the read's text, so it is unclear which ones it saw. Give up.
+    // Give up: the matched appends do not add up to the read's text, so it is unclear which ones it saw.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
@@ -120,8 +120,7 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Several writes may have this value. Ignore any that another of them had certainly overwritten before the read
-      // began.
+      // Of several writes with this value, ignore those that another of them overwrote before the read began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

@@ -15,10 +15,7 @@ type Operations = readonly RecordedOperation[];
 /** A generator that yields sets of operations and is resumed with whether they are linearizable. */
 export type LinearizabilityQueries<Result> = Generator<Operations, Result, boolean>;
 
-/**
- * Finds a minimal non-linearizable subset (`Witness`) of `known`: one object's operations, which are linearizable
- * up to but not including their last event.
- */
+/** Finds a minimal non-linearizable subset of `known`, whose last event is the first to break linearizability. */
 export function* explain(
   model: RecordedModel,
   init: unknown,

@@ -34,7 +34,6 @@ function hasOrder(
     .map((read) => ({ read, members: read.answered as readonly unknown[] }))
     .sort((a, b) => a.members.length - b.members.length);
   const seen = new Set<string>();
-  /** The latest invocation among the operations ordered so far. */
   let begun = -Infinity;
   let [same, sameBegun] = [-Infinity, -Infinity];
   for (const { read, members } of readsBySize) {

@@ -1,17 +1,14 @@
 /** A search for a linearization that runs in resumable slices. */
 export interface IncrementalSearch {
   readonly steps: number;
-  /**
-   * After a failed search, `reached` and `limit` are lower and upper estimates of the index of the first event that
-   * violates linearizability.
-   */
+  /** After a failed search: lower and upper estimates of the first event that breaks linearizability. */
   readonly reached: number;
   readonly limit: number;
   /** Runs for about `steps`. Returns true if linearizable, false if not, null if unfinished. */
   run(steps: number): boolean | null;
 }
 
-/** Cost conversion: sorting this many operations counts as one search step (one configuration). */
+/** Sorting this many operations is charged to the budget as one search step. */
 const OPERATIONS_A_STEP = 100;
 
 /** Wraps a check that needs no search and finishes in about the time it takes to sort the operations. */

@@ -11,18 +11,18 @@ import type { JudgedObject } from './objects.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 export interface JudgeOptions {
-  /** Number of configurations to explore before the verdict is "unknown". */
+  /** Number of search states to explore before giving up with "unknown". */
   readonly maxSteps?: number;
-  /** Whether to compute a witness for a violation. Defaults to true. */
+  /** Whether to compute a minimal counterexample for a violation. Defaults to true. */
   readonly explained?: boolean;
   /** Called periodically with the fraction of the history checked, 0 to 1. */
   readonly progress?: (share: number) => void;
 }
 
 const MAX_STEPS = 4_000_000;
-/** Step budget for finding a witness. A witness that needs more has hundreds of operations. */
+/** Search budget for a minimal counterexample. One that needs more would have hundreds of operations. */
 const MOST_TO_EXPLAIN = 100_000;
-/** Each object's step budget in the first round of the round-robin search. Each later round multiplies it by `LONGER`. */
+/** Objects are searched round-robin: each gets this many steps at first, and `LONGER` times more each round. */
 const FIRST_TURN = 2000;
 const LONGER = 4;
 const SLICE = 20_000;
@@ -98,7 +98,7 @@ export class LinearizabilityJudge {
         this.verdict = 'violated';
         culprit = object;
         bad = yield* this.findFirstBad(object, pending.quest, until);
-        // This object has a violation, so in the other objects look only for violations before it.
+        // A violation was found at event `bad`, so search the other objects only for earlier ones.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
         for (const other of left) other.quest = null;
@@ -147,10 +147,7 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /**
-   * Runs a search for up to `turn` steps, yielding whenever the steps granted by the current call to `run` are
-   * used up.
-   */
+  /** Runs `search` for up to `turn` steps, yielding whenever the current `run` call's allowance is spent. */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {

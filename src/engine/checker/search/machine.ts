@@ -3,7 +3,6 @@
  * arguments and result, so identical operations share one action.
  */
 
-/** Returned by `step` if the action is not possible in the state. */
 export const IMPOSSIBLE = -1;
 
 export interface Machine {
@@ -12,10 +11,7 @@ export interface Machine {
   readonly effort: number;
   step(state: number, action: number): number;
   looks(action: number): boolean;
-  /**
-   * For pruning: the values that other actions must first write (see `gives`) to make `action` possible from `state`.
-   * May be incomplete.
-   */
+  /** For pruning: values that must be written before `action` is possible in `state`. May be incomplete. */
   wants(state: number, action: number): readonly number[];
   gives(action: number, want: number): boolean;
 }

@@ -24,7 +24,7 @@ import { hasUniqueValues, uniqueValues } from './unique.ts';
 
 export type JudgedObject = readonly RecordedOperation[];
 
-/** Models whose `init` table is one object's state. For other models it holds a value per key. */
+/** Models whose `init` table is a single object's state; in other models it has a value per key. */
 const WHOLE: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
 
 /** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
@@ -82,7 +82,7 @@ function fastCheckFor(
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });
     if (model === 'rw-register') return transaction;
-    // Drop reads of nil, which in Knossos histories mean that the read has no result.
+    // Drop reads of nil, which in histories from Jepsen's Knossos checker mean "no result".
     const steps = transaction.steps.filter(({ f, value }) => f !== 'r' || value !== null);
     return { ...transaction, steps };
   });

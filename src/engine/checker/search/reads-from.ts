@@ -4,10 +4,7 @@ import type { RecordedTransaction } from '../steps.ts';
 
 /** A transaction, or part of one, that takes effect at a single point of the order. */
 export interface SerialUnit {
-  /**
-   * Event indices between which this transaction took effect. If another transaction read its writes, `end` is no later
-   * than that reader's completion.
-   */
+  /** Event indices between which this transaction took effect. `end` is capped by its readers' completion. */
   call: number;
   end: number;
   /** A transaction that must precede this one regardless of reads, such as its process's previous one. */
@@ -18,8 +15,8 @@ export interface SerialUnit {
 }
 
 /**
- * Builds units for the transactions that took effect, in session order. Returns `ambiguous` if a read has several
- * possible writers, `impossible` if it has none or a transaction is internally inconsistent.
+ * Lists the transactions that took effect, in session order. Returns `ambiguous` if a read has several possible
+ * writers, `impossible` if it has none or a transaction contradicts itself.
  */
 export function unitsOf(
   transactions: readonly RecordedTransaction[],

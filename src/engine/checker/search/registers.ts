@@ -71,8 +71,7 @@ export function registerOf(
   operations: readonly RecordedOperation[],
 ): Register {
   const values = new Numbering();
-  // Use numbers as map keys without converting them to JSON: most values are numbers, and JSON would turn
-  // infinities into null.
+  // Do not convert numbers to JSON: they are the common case, and JSON would turn infinities into null.
   const numberOf = (value: unknown): number =>
     values.of(typeof value === 'number' ? value : JSON.stringify(value));
   const initial = numberOf(model === 'mutex' ? FREE : init);

@@ -16,10 +16,7 @@ import type { IncrementalSearch } from './incremental-search.ts';
 const HEAD = 0;
 /** How many history events to scan ahead for the next read-only operation. */
 const AHEAD = 100;
-/**
- * This many comparisons of configurations count as one step of the budget. Their cost matters only when many
- * configurations are alike.
- */
+/** This many memo comparisons are charged to the budget as one search step. */
 const COMPARISONS_A_STEP = 30;
 
 /** Identical operations of unknown outcome. They are placed in invocation order. */
@@ -43,7 +40,7 @@ export class LinearizationSearch implements IncrementalSearch {
   /** Operations that every linearization must include, in invocation order. */
   private readonly required: readonly SearchTask[];
   private readonly optional: readonly OptionalGroup[];
-  /** For each group of identical operations of unknown outcome, how many have been placed in the order. */
+  /** For each group of identical unknown-outcome operations, how many have been linearized. */
   private readonly spent: number[];
   /** Circular doubly linked list of events. `taskAt` is i for task i's call and ~i for its completion. */
   private readonly next: Int32Array;
@@ -56,14 +53,11 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly placed: number[] = [];
   private readonly frames: Frame[] = [];
   private state: number;
-  /**
-   * The memoization key of the current search position: the next operation to complete, the object's state, then the
-   * pending operations.
-   */
+  /** Memo key of the search position: the next operation to complete, the state, then the pending operations. */
   private readonly here: number[] = [];
   /**
-   * If the operation just linearized has an unknown outcome: the state without it, used to detect that it was not
-   * needed. Otherwise `IMPOSSIBLE`.
+   * The state before the last linearized operation if its outcome is unknown, else `IMPOSSIBLE`. Used to prune that
+   * operation if it makes no difference.
    */
   private without = IMPOSSIBLE;
   private arrived = true;
@@ -182,7 +176,7 @@ export class LinearizationSearch implements IncrementalSearch {
     return candidates;
   }
 
-  /** True if the operation of unknown outcome just linearized makes no difference to the state after `action`. */
+  /** True if `action` gives the same state with or without the unknown-outcome operation just linearized. */
   private neededNothing(action: number): boolean {
     if (this.without === IMPOSSIBLE) return false;
     return this.machine.step(this.without, action) === this.machine.step(this.state, action);

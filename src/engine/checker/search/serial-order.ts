@@ -7,7 +7,7 @@ import type { SerialUnit } from './reads-from.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 const NOBODY = -1;
-/** Cost conversion: inspecting this many transactions counts as one search step. */
+/** Inspecting this many transactions is charged to the budget as one search step. */
 const LOOKS_A_STEP = 10;
 
 /** An ascending list of transactions, with a cursor to find the first unplaced one quickly. */
@@ -46,10 +46,7 @@ interface Version {
 /** A decision that one writer of a register precedes another. */
 type Choice = readonly [first: number, second: number];
 
-/**
- * A learned constraint: as long as the choices in `because` stand, a transaction cannot join the serial order before
- * one of the transactions in `on`.
- */
+/** A learned constraint: given the choices in `because`, a transaction must wait for one of those in `on`. */
 interface Wait {
   readonly on: readonly number[];
   readonly because: readonly Choice[];
@@ -95,8 +92,7 @@ export class SerialOrder implements IncrementalSearch {
       if (this.steps >= until) return null;
       this.reached = Math.max(this.reached, this.nodes[this.next]!.end);
       let found = this.readyFrom(this.next, true);
-      // Prefer a transaction that respects real-time order, as a heuristic. If there is none and real-time order
-      // is not required, retry without it.
+      // If no transaction fits real-time order and that order is not required, retry without it.
       if (typeof found !== 'number' && !this.isTimed) found = this.readyFrom(this.next, false);
       if (typeof found === 'number') this.place(found);
       else if (!this.learn(found)) return false;
@@ -104,10 +100,7 @@ export class SerialOrder implements IncrementalSearch {
     return true;
   }
 
-  /**
-   * Finds a transaction that can go next in the serial order, by following what `start` waits for. If all are blocked,
-   * returns what each one waits for.
-   */
+  /** Finds a transaction that can go next by following what `start` waits for. If none can, returns their waits. */
   private readyFrom(start: number, isTimed: boolean): number | ReadonlyMap<number, Wait> {
     const waits = new Map<number, Wait>();
     const open = [start];
@@ -129,8 +122,8 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // A writer that completed before this version's last reader began cannot come between the version and that
-      // reader, so it must be placed first.
+      // A writer that finished before this version's last read began must precede the version, or it would overwrite
+      // it.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }

@@ -8,7 +8,6 @@ import { FREE, registerEffectOf } from './registers.ts';
 import type { RegisterEffect } from './registers.ts';
 
 type Operations = readonly RecordedOperation[];
-/** For each operation, the indices of the operations it may depend on. */
 export type Links = readonly (readonly number[])[];
 
 /** An operation's read or write of one register, or of one key in a transaction. */
@@ -24,8 +23,7 @@ const MOST_SLOWLY = 3000;
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete failed, treat its outcome as unknown, because an earlier read may have seen
-  // its effect.
+  // If the last operation to complete failed, treat it as unknown: an earlier read may have seen its effect.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -118,10 +116,7 @@ export function valueWritesOf(
   });
 }
 
-/**
- * Writes that an operation may have seen: invoked before it completed, and not certainly overwritten before it
- * began.
- */
+/** Writes that an operation may have seen: begun before it ended, and not overwritten before it began. */
 export function visibleWrites(
   writes: readonly ValueWrite[],
   { call, end }: Pick<RecordedOperation, 'call' | 'end'>,
@@ -148,7 +143,7 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // This read is stale: its value had been overwritten. Still record the write of that value as its source.
+      // The read is stale, but it still depends on the write whose value it returned.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

@@ -24,7 +24,7 @@ interface Element {
 
 interface Queue {
   readonly elements: readonly Element[];
-  /** Dequeues that found the queue empty, and the invocation indices of those with unknown outcome, in order. */
+  /** `empty`: dequeues that found no item. `open`: invocation indices of unknown-outcome dequeues, ascending. */
   readonly empty: readonly Span[];
   readonly open: readonly number[];
 }
@@ -81,10 +81,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   const left = elements.flatMap(({ put, taken }, at) =>
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
-  /**
-   * True if the dequeues of unknown outcome can account for every element that had to leave the queue but was never
-   * returned, assuming that the queue is empty at `emptyAt`.
-   */
+  /** True if unknown-outcome dequeues can explain every item that must have left, given an empty queue at `emptyAt`. */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
       .map(({ since, due: by }) => (since < emptyAt ? Math.min(by, emptyAt) : by))
@@ -94,8 +91,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // A dequeue that found the queue empty needs an instant at which it could be empty. Try from its own start, and
-    // from the start of each concurrent dequeue of unknown outcome.
+    // Look for an instant when the queue could be empty, from the start of this dequeue or a concurrent unanswered one.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -103,10 +99,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/**
- * For each element, the time by which FIFO order requires it to be gone: the first completed dequeue of an element
- * enqueued after it.
- */
+/** For each element, when FIFO requires it to be gone: the first time a later element's dequeue completes. */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);

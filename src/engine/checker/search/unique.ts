@@ -21,7 +21,7 @@ interface Value extends Span {
   next: Value | null;
 }
 
-/** True if no value is written twice and there is no failed strict CAS. */
+/** True if no value is written twice and no failed CAS rules out a value (`missed`). */
 export function hasUniqueValues({ initial, claims }: Register): boolean {
   const made = new Set([initial]);
   return claims.every((claim) => {
@@ -55,16 +55,13 @@ function hasOrder(register: Register): boolean {
   return chained === values.size && areOrderable(chains);
 }
 
-/**
- * Every value that the register must have held, with the time bounds that its operations imply. Null if it cannot have
- * held one of them.
- */
+/** The values that the register must have held, with their time bounds. Null if one is impossible. */
 function currentValues({ initial, claims }: Register): Map<number, Value> | null {
   const makers = new Map<number, RegisterClaim>();
   for (const claim of claims) if (claim.made !== NOTHING) makers.set(claim.made, claim);
   const values = new Map<number, Value>();
   values.set(initial, { f: -Infinity, s: -Infinity, maker: null, next: null });
-  // A write of unknown outcome is added below once its value has been observed.
+  // Start with the completed operations; a write of unknown outcome is added once its value is observed.
   const happened = claims.filter(({ end }) => end !== Infinity);
   for (const { saw, made } of happened) {
     for (const number of [saw, made]) {

@@ -6,10 +6,7 @@ import { hasUniqueValues } from './unique.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/**
- * Models in which each operation depends on the previous one. When shrinking a history removes an operation, its
- * successor becomes a blind write, so that it need not be removed too.
- */
+/** Models in which each operation depends on the last. Removing one turns its successor into a blind write. */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
 /** True for the `CHAINED` models, and for CAS registers with unique values, as in a versioned store. */
@@ -48,7 +45,7 @@ export class HistorySubset {
     });
   }
 
-  /** This subset minus the operations in `left`, and minus every operation whose result may depend on a removed one. */
+  /** This subset without the operations in `left` and those whose results may depend on them. */
   without(left: readonly number[]): HistorySubset {
     const out = new Set(left);
     for (let before = -1; before !== out.size;) {

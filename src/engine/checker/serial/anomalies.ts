@@ -30,7 +30,7 @@ export type ReadAnomaly =
 
 export type CycleName = 'G0' | 'G1c' | 'lost-update' | 'G-single' | 'G-nonadjacent' | 'G2-item';
 
-/** Suffix of a cycle's name: whether the cycle needs process order or real-time order. */
+/** Suffix of an anomaly's name if its cycle includes a process-order or real-time edge. */
 export type Counted = '' | '-process' | '-realtime';
 
 export type AnomalyName = ReadAnomaly | `${CycleName}${Counted}`;
@@ -62,7 +62,7 @@ export interface CycleKind {
 }
 
 export interface CycleSearch extends CycleKind {
-  /** Which edges to follow when finding the strongly connected components in which to look for this kind of cycle. */
+  /** The edges to follow when finding the strongly connected components for this kind of cycle. */
   readonly search: CycleFilter;
   readonly shape: CycleShape;
   /** The strongest isolation level that can still hold given such a cycle; null if none. */
@@ -123,7 +123,6 @@ export function cycleKindOf(cycle: readonly DependencyEdge[]): CycleKind {
   return { name: isApart ? 'G-nonadjacent' : 'G2-item', counted };
 }
 
-/** The weaker of two isolation levels; null is the weakest. */
 export function weaker(a: Isolation | null, b: Isolation | null): Isolation | null {
   if (a === null || b === null) return null;
   return ISOLATION.indexOf(a) > ISOLATION.indexOf(b) ? a : b;

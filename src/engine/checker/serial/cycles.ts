@@ -11,9 +11,7 @@ export interface CycleShape {
   readonly apart: boolean;
 }
 
-/**
- * Budget, in edges visited, for finding a shorter cycle: `WORK_A_MEMBER` per node of the component, plus `LEAST_WORK`.
- */
+/** Edges to visit when looking for a shorter cycle: `WORK_A_MEMBER` per node, plus `LEAST_WORK`. */
 const WORK_A_MEMBER = 50;
 const LEAST_WORK = 100_000;
 /** Multiplier on the search budget while no cycle has been found yet. */
@@ -21,12 +19,10 @@ const PATIENCE = 8;
 
 export class Cycles {
   private readonly graph: BuiltDependencyGraph;
-  /** These arrays mark nodes with the number of the current component or search, so they never need clearing. */
+  /** Visited marks, holding the id of the current component or search so that they never need clearing. */
   private readonly componentOf: Int32Array;
   private readonly walkOf: Int32Array;
-  /**
-   * Back pointers of the breadth-first search, for rebuilding the cycle: the predecessor and the kind of edge from it.
-   */
+  /** Breadth-first search back pointers: each state's predecessor and the kind of edge from it. */
   private readonly before: Int32Array;
   private readonly cameBy: Uint8Array;
   private readonly ranks = new Map<number, Int32Array>();
@@ -63,7 +59,7 @@ export class Cycles {
     return shortest;
   }
 
-  /** Breadth-first search for a cycle through `start` with fewer than `below` dependencies; null if there is none. */
+  /** Breadth-first search for a cycle through `start` shorter than `below`; null if there is none. */
   private cycleThrough(
     start: number,
     shape: CycleShape,
@@ -119,7 +115,7 @@ export class Cycles {
     return links.reverse();
   }
 
-  /** If two transactions have several dependencies, labels their edge as Elle does: ww, else wr, else rw. */
+  /** If two transactions have several dependencies, picks the label as Elle does: ww, else wr, else rw. */
   private plainest(link: DependencyEdge): DependencyEdge {
     const { first, ends, kinds, transactions } = this.graph;
     for (const kind of [KIND.ww, KIND.wr, KIND.rw]) {
@@ -138,7 +134,7 @@ export class Cycles {
   }
 }
 
-/** Reduces a closed walk to a simple cycle: if it visits a transaction twice, returns the part in between. */
+/** Reduces a closed path to a simple cycle: if it visits a transaction twice, returns the part in between. */
 function simple(walk: readonly DependencyEdge[]): readonly DependencyEdge[] {
   const left = new Map<number, number>();
   for (const [at, { from }] of walk.entries()) {

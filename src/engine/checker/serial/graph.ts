@@ -3,7 +3,6 @@
  * are stored in typed arrays and many-to-many dependencies go through auxiliary nodes.
  */
 
-/** Edge kinds, as bit flags. */
 export const KIND = {
   /** `to` wrote the version after `from`'s. */
   ww: 1,
@@ -19,7 +18,7 @@ export const KIND = {
   rwInTime: 64,
   /** An `rw` edge whose version order is known only from process order. */
   rwInSession: 128,
-  /** An edge leaving an auxiliary node. The edge into that node gives the kind. */
+  /** An edge out of an auxiliary (non-transaction) node; the dependency's kind is on the edge into that node. */
   onward: 32,
 } as const;
 
@@ -130,8 +129,8 @@ export class RangeEdges {
 }
 
 /**
- * Selects the cycles that count. `apart` allows only cycles without two adjacent `rw` edges (wrapping around),
- * which are the ones that snapshot isolation forbids (Cerone & Gotsman 2016, theorem 4.1).
+ * Selects which cycles to find. `apart` excludes those with two adjacent `rw` edges, which snapshot isolation allows
+ * (Cerone & Gotsman 2016, theorem 4.1).
  */
 export interface CycleFilter {
   readonly kinds: number;
@@ -168,10 +167,7 @@ export class BuiltDependencyGraph {
     }
   }
 
-  /**
-   * Follows `edge` from a search state; -1 if the filter forbids it. A state is 2 * node, plus 1 if the last edge was
-   * `rw`, so that two `rw` edges in a row can be forbidden.
-   */
+  /** Follows `edge` from `state` (2 * node, plus 1 after an `rw` edge). Returns -1 if the filter forbids it. */
   nextState(state: number, edge: number, { kinds, apart }: CycleFilter): number {
     const kind = this.kinds[edge]!;
     const isOnward = kind === KIND.onward;
@@ -203,8 +199,7 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start from the latest transaction, so that the topological order follows time. Cycle searches use that order to
-    // skip nodes.
+    // Start from the latest transaction, so that the topological order matches time and prunes cycle searches well.
     for (let at = 0, found = 0; at < this.nodes; at++) {
       const root = 2 * (at < this.transactions ? this.transactions - 1 - at : at);
       if (index[root] !== 0) continue;

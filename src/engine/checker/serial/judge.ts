@@ -11,7 +11,7 @@ import type { RecordedTransaction } from '../steps.ts';
 
 export interface Anomaly {
   readonly name: AnomalyName;
-  /** How often the anomaly occurs, counted in reads or, for a cycle, in strongly connected components. */
+  /** Number of reads with this anomaly or, for a cycle, of strongly connected components that contain it. */
   readonly count: number;
   /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
@@ -49,7 +49,7 @@ function dependenciesOf(
 const hasCycle = (dependencies: BuiltDependencyGraph): boolean =>
   dependencies.components(SEARCHES.at(-1)!.search).knots.length > 0;
 
-/** True if `isolationOf` would find an anomaly. Cheaper, because nothing is classified. */
+/** True if the history has any isolation anomaly. Cheaper than `isolationOf`, which classifies them. */
 export const hasAnomaly = (
   transactions: readonly RecordedTransaction[],
   records: Records,
@@ -83,8 +83,7 @@ export function isolationOf(
   const lost = lostUpdates(transactions, records.twice).map((pair) =>
     anomalyOf(transactions, pair, 'lost-update'),
   );
-  // List lost updates after the more severe G0 and G1c cycles, but before the cycles with rw edges, which are less
-  // specific.
+  // Order by severity: G0 and G1c cycles, then lost updates, then the remaining cycles.
   const isWorse = ({ name }: Anomaly): boolean => name === 'G0' || name === 'G1c';
   for (const found of [
     ...cyclic.filter(isWorse),
@@ -99,8 +98,8 @@ export function isolationOf(
 }
 
 /**
- * For each strongly connected component, finds one cycle of each anomaly kind, skipping kinds implied by a cycle
- * already found. Also returns the strongest isolation level that all these cycles allow.
+ * Finds one cycle of each anomaly kind per strongly connected component, skipping kinds implied by one already found.
+ * Also returns the strongest isolation level that they allow.
  */
 function cyclesOf(dependencies: BuiltDependencyGraph) {
   const finder = new Cycles(dependencies);
@@ -115,8 +114,7 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
       const known = component.flatMap((member) => reported.get(member) ?? []);
       if (known.some((kind) => implies(kind, wanted))) continue;
       let cycle = finder.shortest(component, shape, (found) => implies(cycleKindOf(found), wanted));
-      // The bounded search can miss the wanted kind of cycle in a very large component. Accept any cycle, so that
-      // the component is still reported.
+      // In a huge component the bounded search may miss the wanted kind of cycle, so settle for any cycle.
       if (!cycle && known.length === 0 && shape.rest === search.kinds) {
         cycle = finder.shortest(component, { ...shape, first: search.kinds }, () => true);
       }
@@ -129,9 +127,7 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
   return { cycles, leaves };
 }
 
-/**
- * Finds lost updates: two transactions that read and then overwrote the same version. Each pair is returned as a cycle.
- */
+/** Finds lost updates, each as a cycle of two transactions that read and overwrote the same version. */
 function lostUpdates(
   transactions: readonly RecordedTransaction[],
   twice: ReadonlySet<string> = new Set(),

@@ -34,9 +34,7 @@ interface List {
   readonly reads: number[];
 }
 
-/** A transaction's own earlier reads of and appends to one list. */
 interface Own {
-  /** The transaction's last read of the list, or null. */
   readonly read: readonly unknown[] | null;
   readonly appended: unknown[];
 }
@@ -122,10 +120,7 @@ export class Lists {
     }
   }
 
-  /**
-   * True if the list `returned` agrees with the longest read so far (one is a prefix of the other). Updates the longest
-   * read.
-   */
+  /** True if `returned` and the longest read so far are prefixes of one another. Updates the longest read. */
   private compare(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longest } = list;
     const common = Math.min(returned.length, longest.length);

@@ -15,10 +15,7 @@ export interface ReplicaConvergence {
   readonly due: boolean;
   /** True if every live replica holds the newest version of every key, or a successor. */
   readonly converged: boolean;
-  /**
-   * Acknowledged writes that all replicas have lost although no newer write replaced them. These violate strong
-   * eventual consistency.
-   */
+  /** Acknowledged writes that no replica has and no newer write replaced. They break strong eventual consistency. */
   readonly forgotten: readonly OperationId[];
 }
 

@@ -4,19 +4,11 @@ export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /**
-   * For an edge that orders two writes: the operation that proves the order, by running after `from` yet reading the
-   * value of `to`.
-   */
+  /** For an edge between two writes: the operation that ran after `from` yet read the value of `to`. */
   readonly reader?: number;
-  /**
-   * For an edge from a read to a later write: the operation that wrote the value which `from` read and `to` overwrote.
-   */
+  /** For an edge from a read to a write: the writer of the value that `from` read and `to` overwrote. */
   readonly replaced?: number;
-  /**
-   * For an inferred edge: the two ends of the path that justifies it, and how many edges the graph had when it was
-   * inferred.
-   */
+  /** For an inferred edge: the ends of the path that justifies it, and the graph's edge count at that time. */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
 
@@ -93,7 +85,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // None of the start nodes tried is on a cycle (they only connect cycles), so follow edges to a node that is.
+  // The nodes tried so far only lie between cycles, so follow edges until a node on a cycle is reached.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

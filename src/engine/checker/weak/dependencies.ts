@@ -16,7 +16,7 @@ export interface ExternalRead {
   readonly from: number;
 }
 
-/** A read that is invalid in any order (AWDIT's "read consistency"). */
+/** A read that no ordering of the transactions could explain. */
 export interface InvalidRead {
   /**
    * - `thin-air`: the value was never written, or its write failed.
@@ -51,7 +51,7 @@ export class SessionDependencies implements SessionChains {
    * after its session's later ones.
    */
   readonly chains: number[][] = [];
-  /** For each transaction: its chain (-1 if it did not happen), its index there, and its session predecessor. */
+  /** For each transaction: its index in `chains` (-1 if it did not happen), its position there, and its predecessor. */
   readonly chain: Int32Array;
   readonly place: Int32Array;
   readonly before: Int32Array;
@@ -99,7 +99,7 @@ export class SessionDependencies implements SessionChains {
     this.edges = this.visible();
   }
 
-  /** The last writer of the key among the first `count` transactions of a session's chain, or NOBODY. */
+  /** The last of `writers` among the first `count` transactions of their session, or `NOBODY`. */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;
     let high = writers.length;

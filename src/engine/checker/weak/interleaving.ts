@@ -23,7 +23,6 @@ export class Interleaving {
   steps = 0;
   private readonly dependencies: SessionDependencies;
   private readonly after: Graph;
-  /** For each operation, the number of its predecessors not yet placed. */
   private readonly waitsFor: Int32Array;
   private readonly at: Int32Array;
   private readonly placed: number[] = [];
@@ -33,7 +32,7 @@ export class Interleaving {
   private readonly current = new Map<string, number[]>();
   private readonly failed = new Set<string>();
 
-  /** `edges` are the known ordering constraints, including reads-from, and must be acyclic. */
+  /** `edges` are the known ordering constraints, including reads-from. They must be acyclic. */
   constructor(dependencies: SessionDependencies, edges: readonly OrderEdge[]) {
     this.dependencies = dependencies;
     this.after = new Graph(dependencies.size, edges);
@@ -73,7 +72,7 @@ export class Interleaving {
     return false;
   }
 
-  /** Appends to the order all reads that can go next, then returns the writes that can, in history order. */
+  /** Places every read that can go next, then returns the writes that can go next, in history order. */
   private advance(): number[] {
     const { chains, keys } = this.dependencies;
     for (;;) {
@@ -90,8 +89,7 @@ export class Interleaving {
           this.place(next);
         }
       });
-      // Repeat until nothing changes: placing a read may unblock a write in a session that this pass has already
-      // visited.
+      // Repeat until nothing changes: placing a read may unblock a write in an earlier session.
       if (this.placed.length === before) return writes.sort((a, b) => a - b);
     }
   }

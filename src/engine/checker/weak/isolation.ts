@@ -22,7 +22,7 @@ export type WeakIsolationLevel =
   | 'causal-convergence'
   | 'weak-causal';
 
-/** Reports that transaction `seen` wrote the read's key and was visible to `read`. */
+/** Callback for a transaction `seen` that wrote the key of `read` and was visible to it. */
 type Force = (seen: number, read: ExternalRead) => void;
 
 export function causality(dependencies: SessionDependencies): PartialOrder {
@@ -54,10 +54,7 @@ export function contradictionAt(
   return contradictionIn(size, [...edges, ...forced]);
 }
 
-/**
- * Builds the edge that orders write `seen` before write `writer`: `reader` came after `seen`, yet read the value of
- * `writer`.
- */
+/** The edge from write `seen` to write `writer`, implied because `reader` came after `seen` yet read `writer`. */
 export function overwritten(
   seen: number,
   writer: number,
@@ -69,8 +66,8 @@ export function overwritten(
 }
 
 /**
- * Read committed: once a transaction has read from a writer, that writer's other writes are visible to its later reads.
- * Calls `force` for the next read of each such key, which implies the rest.
+ * Read committed: once a transaction reads from a writer, its later reads must see that writer's other writes. Calls
+ * `force` for the next read of each such key.
  */
 function committed(
   { keys }: SessionDependencies,
@@ -111,10 +108,7 @@ function atomic(
   }
 }
 
-/**
- * Causal consistency: calls `force` for the writes that happened before each read. The last such write of each session
- * is enough, as the earlier ones precede it.
- */
+/** Causal consistency: calls `force` with each session's last write that happened before a read. */
 function causal(
   dependencies: SessionDependencies,
   order: PartialOrder,

@@ -1,7 +1,4 @@
-/**
- * Checks a history against the weak consistency models. Independent parts are checked separately, and the first
- * part that violates a model provides the proof.
- */
+/** Checks a history against the weak consistency models, one independent part of it at a time. */
 import { Graph, path } from './cycle.ts';
 import type { EdgeCycle } from './cycle.ts';
 import { SessionDependencies, NOBODY } from './dependencies.ts';
@@ -28,17 +25,11 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/**
- * Extra steps allowed for a quick first search for a sequential order, tried before the slower inference of ordering
- * edges.
- */
+/** Extra steps allowed for a quick search for a sequential order, before the slower edge inference. */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
-/**
- * Maximum transactions x sessions in one independent part of the history, to bound the memory of its vector clocks
- * (4 bytes per entry).
- */
+/** Maximum transactions x sessions in one part of a history, to bound vector clock memory (4 bytes each). */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
 interface Part {
@@ -76,10 +67,7 @@ export class WeakModels {
     return null;
   }
 
-  /**
-   * Builds a proof that the operations `few` are not linearizable, adding related operations as needed. Null if no
-   * proof is found.
-   */
+  /** Proves that the operations `few` are not linearizable, adding related ones as needed. Null on failure. */
   proofInTime(few: readonly number[]): ModelProof | null {
     // Skip operations that failed or have no result.
     const informative = few.filter((at) => this.transactions[at]!.accesses.length > 0);
@@ -99,18 +87,14 @@ export class WeakModels {
     }
   }
 
-  /**
-   * Proves that `read` was stale: it returned the write `returned` (-1 for the initial value) although the newer write
-   * `expected` preceded it. Null if no proof is found.
-   */
+  /** Proves that `read` was stale: it returned `returned` (-1: the initial value) after the newer write `expected`. */
   proofOfOld(read: number, returned: number, expected: number): ModelProof | null {
     const { positions, transactions, dependencies } = this.partOf(read);
     const { edges, size } = dependencies;
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // If no path proves the read stale, the real fault is an invalid read, such as of a value never written. Prove that
-    // instead.
+    // If no path proves the read stale, prove an invalid read instead, such as of a value never written.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
@@ -119,7 +103,7 @@ export class WeakModels {
     return reindexProof(proofOf(transactions, contradiction, judge), positions);
   }
 
-  /** Checks `model`. `few`, the operations that violated a stronger model, are tried first as a shortcut. */
+  /** Checks `model`, first on just `few` (the operations that violated a stronger model) as a shortcut. */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {
       const left = contradictionOf(model, fewer, causality(fewer), PROOF_BUDGET);
@@ -168,7 +152,7 @@ function contradictionOf(
     case 'pram':
       return contradictionOfViews(model, dependencies, order);
     case 'sequential':
-      // Check causal convergence first: it is cheap and a necessary condition.
+      // Check causal convergence first: it is cheap, and sequential consistency cannot hold without it.
       return (
         contradictionAt('causal-convergence', dependencies, order) ??
         noInterleaving(dependencies, order, budget)

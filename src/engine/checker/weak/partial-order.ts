@@ -6,7 +6,6 @@ import { Graph, contradictionIn } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 
 export class PartialOrder {
-  /** A cycle among the edges; null if they form a valid order. */
   readonly contradiction: EdgeCycle | null;
   private readonly width: number;
   private readonly clocks: Int32Array;

@@ -17,13 +17,12 @@ export interface ModelProof {
   readonly kind: 'cycle' | 'search' | InvalidRead['kind'];
   readonly operations: readonly number[];
   readonly blame: number;
-  /** The edges of the cycle, in order. Node -1 is the initial state. */
   readonly cycle: readonly OrderEdge[];
   /** The edges from which the cycle's `overwrite` edges were inferred. */
   readonly support: readonly OrderEdge[];
 }
 
-/** Budget for shrinking a proof: the total number of transactions to recheck over all attempts. */
+/** Budget for shrinking a proof: the total number of transactions rechecked. */
 const SHRINK_BUDGET = 1_000_000;
 
 export function proofOfFlaw({ kind, by, writer }: InvalidRead): ModelProof {
@@ -38,8 +37,7 @@ export function proofOf(
 ): ModelProof {
   let members = membersOf(transactions, contradiction);
   let found: EdgeCycle | null = null;
-  // Try dropping large spans of transactions first. Start from the end, because early transactions make the
-  // clearest proof.
+  // Drop large spans first, starting from the end, since a proof from early transactions is clearest.
   let work = 0;
   for (let span = members.length >> 1; span > 0; span >>= 1) {
     for (let end = members.length; end > 0 && work < SHRINK_BUDGET; end -= span) {
@@ -122,10 +120,7 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
   return [...members].toSorted(ascending);
 }
 
-/**
- * Returns the cycle, plus the further edges needed to justify it: those from which its edges were inferred, and reads
- * showing that its transactions committed.
- */
+/** Returns the cycle and the edges that justify it: the premises of inferred edges, and reads proving commits. */
 function unfolded(
   all: readonly WeakModelTransaction[],
   { edges, cycle }: EdgeCycle,

@@ -2,7 +2,7 @@ import type { ModelVerdict } from './judged.ts';
 import { WeakModels } from './models.ts';
 import type { WeakModelTransaction } from './transactions.ts';
 
-/** Verdicts for read committed, read atomic and causal, under the names that files and the CLI use. */
+/** Results for read committed (`rc`), read atomic (`ra`) and causal consistency (`cc`). */
 export interface TransactionsJudged {
   readonly rc: ModelVerdict;
   readonly ra: ModelVerdict;

@@ -13,7 +13,6 @@ export interface TransactionAccess {
 }
 
 export interface WeakModelTransaction {
-  /** The transaction's reads and writes, in execution order. */
   readonly accesses: readonly TransactionAccess[];
   readonly session: number;
   /**

@@ -1,13 +1,10 @@
-/**
- * One session's view of the order of transactions: the partial order shared by all sessions, plus a few edges of its
- * own. These are kept apart, so the shared order is never recomputed.
- */
+/** One session's transaction order: the shared partial order plus its own edges, kept apart to avoid recomputing. */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';
 
 interface Added {
   readonly edge: OrderEdge;
-  /** Vector clock of this edge: for each session, how many of its transactions the edge orders before `edge.to`. */
+  /** For each session, how many of its transactions this edge orders before `edge.to` (a vector clock). */
   readonly clock: Int32Array;
 }
 
@@ -33,7 +30,7 @@ export class SessionView {
     this.propagate(first);
   }
 
-  /** Marks this session as having no valid order, because `edge` would put a transaction before the initial state. */
+  /** Marks this session as having no valid order, since `edge` puts a transaction before the initial state. */
   refuse(edge: OrderEdge): void {
     this.edges.push(edge);
     this.broken = true;

@@ -76,7 +76,7 @@ function readsUntil({ before, reads }: SessionDependencies, last: number): reado
   return found.toReversed();
 }
 
-/** Adds one session's own edges, then the edges its reads force, to a fixed point. Returns a cycle or null. */
+/** Adds the edges that one session's reads imply until none is new. Returns a cycle, or null. */
 function contradictionOfView(
   dependencies: SessionDependencies,
   { order, edges }: Shared,

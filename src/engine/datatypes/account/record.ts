@@ -61,8 +61,7 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // Only a reserved (`held`) debit or credit can be settled. An undo is always recorded, as it may arrive before the
-    // request it cancels.
+    // Only a `held` (reserved) posting can be settled. An undo is always recorded, since it may arrive first.
     if (isSettled && posting?.fate !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));
@@ -86,10 +85,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/**
- * Without idempotency keys, each retry of a debit (`take`) or credit (`give`) is applied again, if the balance covers
- * it.
- */
+/** Without idempotency keys, each retried debit or credit is applied again if the balance covers it. */
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
@@ -126,16 +122,12 @@ export const account: Kind = {
   change,
   told: resultOf,
   under: ({ idempotent }) => (idempotent === false ? { change: repeating } : {}),
-  // An overloaded bank may decline a new debit or credit, but never a settle or undo, because it has already committed
-  // to those.
+  // An overloaded bank may decline a new debit or credit, but must finish earlier ones (settle or undo).
   decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/**
- * Rupees that the account holder spent out of credits that a saga later cancelled, measured as the overdraft without
- * those credits.
- */
+/** Rupees spent from credits that a saga later cancelled: the overdraft that the account has without them. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

@@ -50,7 +50,6 @@ const batches = (every: Micros): NonNullable<Kind['batches']> => ({
 
 export const clearing: Kind = {
   name: 'clearing',
-  // Only the services that queue payment orders call a clearing account; clients have no actions on it.
   acts: [],
   serves: ['order'],
   initial: (written) => contentOf({ balance: written, postings: [] }),

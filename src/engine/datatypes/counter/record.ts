@@ -27,10 +27,7 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/**
- * Amount provably lost: how far the counter is below the lowest value it could have, whether or not the unanswered
- * changes took effect.
- */
+/** Amount provably lost: how far the counter is below the minimum that the acknowledged changes allow. */
 export function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],

@@ -19,23 +19,17 @@ import type { CounterState } from './record.ts';
 import { EMPTY, join, netOf, total } from './state.ts';
 import type { PnCounter } from './state.ts';
 
-/**
- * The merged snapshots of the counter that replicas exchange when the consistency mode switches, to learn how much
- * stock is left.
- */
+/** Counter snapshots that replicas exchange after a consistency mode switch, to learn how much stock is left. */
 interface SwitchSnapshots extends PnCounter {
   readonly since: ModeSwitchContext['since'];
   readonly copies: number;
-  /** The replicas whose snapshots are included, ascending. */
   readonly of: readonly ReplicaId[];
 }
 
 interface Shared extends CounterState {
-  /**
-   * Counter snapshots from the last switch to a mode in which each replica sells on its own; absent if there was none.
-   */
+  /** Counter snapshots from the last switch to a mode where replicas sell independently, if any. */
   readonly versions?: SwitchSnapshots;
-  /** Snapshots from the last switch to a replicated log; absent if there was none. */
+  /** Counter snapshots from the last switch to a replicated log, if any. */
   readonly log?: SwitchSnapshots;
   readonly gifts?: RightsTransfers;
 }
@@ -55,16 +49,12 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
   return part + gain + netOf(state, replica) - netOf(then, replica);
 }
 
-/**
- * The stock that a replicated log may sell: what remains, minus the shares of replicas whose snapshot from the
- * mode switch has not arrived.
- */
+/** The stock that a replicated log may sell: what remains, minus the shares of replicas not yet heard from. */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Snapshots from an earlier mode switch are missing, so the size of the shares that other replicas may be selling is
-  // unknown. Sell nothing.
+  // Sell nothing: without all snapshots from the earlier mode switch, the other replicas' shares are unknown.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
@@ -114,10 +104,7 @@ export const shares: Kind = {
   move: (content, moving) => contentOf(withSnapshot(sharedOf(content), moving)),
 };
 
-/**
- * Gives some of this replica's spending rights to each reachable replica that has fewer. If all replicas agree on
- * the state, one round evens the rights out.
- */
+/** Evens out spending rights by giving some of this replica's to each reachable replica that has fewer. */
 function levelled(content: Content, { replica, copies, heard }: ReachablePeers): Content | null {
   const state = sharedOf(content);
   const own = partOf(state, replica, copies);
@@ -133,8 +120,5 @@ function levelled(content: Content, { replica, copies, heard }: ReachablePeers):
   return contentOf(after);
 }
 
-/**
- * A bounded counter with transfers: replicas pass unused spending rights to reachable replicas that have spent
- * theirs.
- */
+/** A bounded counter whose replicas pass unused spending rights to reachable replicas that need them. */
 export const rights: Kind = { ...shares, tend: levelled };

@@ -7,7 +7,6 @@ import { countOf, greater, sumOf, sums } from '../record.ts';
 import type { Counts } from '../record.ts';
 
 export interface PnCounter {
-  /** Total increments and decrements, by replica. */
   readonly up: Counts;
   readonly down: Counts;
 }

@@ -9,7 +9,7 @@ import type { Call, Kind } from '../record.ts';
 import type { FlowCall, FlowTable } from './table.ts';
 import { HASTY, ORDERS, SAGA, TERMINAL, TWO_PHASE, UPI_FLOW } from './tables.ts';
 
-/** Do not reorder the fields: payments appear in replies, which feed the run's trace hash. */
+/** Do not reorder the fields: payments appear in replies, and the run's trace hash depends on field order. */
 export interface Payment<Stage extends string = string> {
   readonly id: OperationId;
   readonly to?: Key;
@@ -17,15 +17,9 @@ export interface Payment<Stage extends string = string> {
   readonly stage: Stage;
   /** Indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
-  /**
-   * Set once a call has timed out, if the payment flow enables `failover`. Its later calls then try another replica
-   * first.
-   */
+  /** Set once a call times out, if `failover` is on. Later calls then try another replica first. */
   readonly late?: true;
-  /**
-   * Set if a debit was declined for insufficient funds. That is then the payment's result, even while other steps
-   * remain to be undone.
-   */
+  /** Set if a debit was declined for insufficient funds. The client is told so before other steps are undone. */
   readonly short?: true;
 }
 
@@ -47,10 +41,7 @@ export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, p
 const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
-/**
- * Returns the payment's next stage: `next`, or `onExceeded` if that would put more money at risk than the flow's
- * `limit` allows.
- */
+/** The payment's next stage: `next`, or `onExceeded` if the money at risk would exceed `table.limit`. */
 function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
   const { each = Infinity, total = Infinity, onExceeded } = table.limit;
@@ -120,8 +111,7 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore a result that the payment no longer waits for. `pay-to` flows return an equal copy, because the trace hashes
-  // of saved runs depend on that.
+  // Ignore a result that is no longer awaited. `pay-to` must return a copy of `seen` to keep old trace hashes valid.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -225,10 +215,7 @@ export const terminal: Kind = {
       : {},
 };
 
-/**
- * Placeholder data type for multi-step payments. It does nothing until the scenario supplies their state machine
- * (`FlowTable`).
- */
+/** Base data type of multi-step payments; inert until the scenario supplies a state machine (`FlowTable`). */
 export const flow: Kind = {
   name: 'flow',
   initial: (data) => ({ data }),

@@ -38,6 +38,6 @@ export interface FlowTable {
 
 export const hasEnded = ({ stages }: FlowTable, stage: string): boolean => !stages[stage]!.call;
 
-/** True if this payment flow can undo a credit, as a saga does, even after the payee has spent it. */
+/** True if this payment flow can undo a credit, as a saga does. */
 export const undoesCredit = ({ calls }: FlowTable): boolean =>
   Object.values(calls).some(({ act, of }) => act === 'undo' && calls[of!]!.act === 'give');

@@ -54,10 +54,7 @@ export const UPI_FLOW = {
   },
 } satisfies FlowTable;
 
-/**
- * A saga (Garcia-Molina and Salem 1987): if the credit times out, it is cancelled first, and then the debit is
- * refunded.
- */
+/** A saga (Garcia-Molina and Salem 1987): a credit that times out is cancelled before the debit is refunded. */
 export const SAGA = {
   ...UPI_FLOW,
   calls: { ...UPI_FLOW.calls, cancel },
@@ -104,13 +101,10 @@ export const TWO_PHASE = {
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/**
- * Maximum rupees per offline sale. This and the total of 2,000 are the Reserve Bank of India's offline limits (August
- * 2023).
- */
+/** Maximum rupees per offline sale, as set by the Reserve Bank of India (August 2023; 2,000 in total). */
 export const FLOOR_LIMIT = 500;
 
-/** Store and forward: a card terminal approves small sales offline. What the issuer declines later is the shop's loss. */
+/** A card terminal that approves small sales offline. The shop bears the loss if the bank later declines one. */
 export const TERMINAL = {
   request: 'pay',
   calls: { debit, refund },
@@ -146,10 +140,7 @@ export const TERMINAL = {
   limit: { each: FLOOR_LIMIT, total: 2000, onExceeded: 'reversing' },
 } satisfies FlowTable;
 
-/**
- * An outbox for NEFT (batched bank transfers): an order is accepted at once, then resent to the clearing centre until
- * it replies.
- */
+/** An outbox for batched bank transfers (NEFT): accepts an order at once and resends it until it is answered. */
 export const ORDERS: FlowTable = {
   request: 'pay',
   calls: { order: { act: 'order' } },

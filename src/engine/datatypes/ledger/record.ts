@@ -10,7 +10,6 @@ export interface LedgerEntry {
   readonly id: OperationId;
   /** Change to the balance in rupees; negative for a payment. */
   readonly amount: number;
-  /** The replica that approved the entry. */
   readonly by: ReplicaId;
   /** The entry that this one cancels, whichever of the two arrives first. */
   readonly undoes?: OperationId;
@@ -25,7 +24,7 @@ export interface Ledger {
   readonly rights?: Content;
 }
 
-/** Maximum number of entries. Entries are never deleted, and further ones are refused. */
+/** Maximum number of ledger entries. None is ever deleted, so a full ledger refuses new ones. */
 const MOST = 1000;
 
 export const ledgerOf = ({ data, is }: Content): Ledger =>
@@ -60,7 +59,7 @@ const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
     });
   if (ledger.entries.some(({ undoes }) => undoes === id)) return null;
   if (has(seen, id)) return seen;
-  // A compensation is never refused, even if the ledger is full.
+  // An undo is never refused, even if the ledger is full.
   const undo = actionFieldsOf(request, 'undo');
   if (undo) return adding(0, { undoes: Number(undo['of']) });
   if (ledger.entries.length >= MOST) return null;
@@ -147,8 +146,7 @@ export const ledgerWith = (rights: Kind): Kind => ({
   // The spending limit applies only if replicas merge their ledgers instead of overwriting them.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // Accept no calls from other services' payment flows (`serves`), because their debits would bypass the spending
-    // limit.
+    // Empty `serves`: debits from other services' payment flows would bypass the spending limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

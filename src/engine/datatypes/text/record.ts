@@ -4,10 +4,7 @@ import type { RequestedChange, ChangeContext, Kind, ChangeTag } from '../record.
 import { insert, join, known, lastOf, nextTag, places, remove, replayed, textOf } from './state.ts';
 import type { TextCharacters } from './state.ts';
 
-/**
- * Maximum number of characters, including tombstones. Kept small because every change sends the whole text (33 KB when
- * full) to every replica.
- */
+/** Maximum characters, including tombstones. Small, because each change sends the whole text (up to 33 KB). */
 const MOST = 500;
 
 /** Matches a character with its combining marks and joiners, by simple rules that all browsers agree on. */
@@ -33,10 +30,7 @@ function written(
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/**
- * Counts how often a string was inserted. `letters` is in creation order, so later edits never split an inserted
- * string.
- */
+/** Counts insertions of a string. `letters` is in creation order, so later edits never split one. */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
@@ -44,8 +38,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts acknowledged characters that are missing (tombstones count as present). Compares both single characters and
- * whole inserted strings and takes the greater loss, since either method alone can miss one.
+ * Counts acknowledged characters that are missing; tombstones count as present. Counts by character and by inserted
+ * string and takes the larger, since either can miss a loss.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -91,8 +85,7 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // The ids of the characters that the client saw, to which its positions refer. Under last-writer-wins, some may no
-    // longer exist.
+    // Ids of the characters that the client saw, which its positions index. Last-writer-wins may have dropped some.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

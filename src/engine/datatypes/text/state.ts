@@ -15,14 +15,12 @@ export interface TextCharacter {
   readonly parent: ChangeTag | null;
   readonly side: 'left' | 'right';
   readonly gone?: true;
-  /** The client that wrote this character. */
   readonly by?: ClientId;
 }
 
 /** A text's characters, sorted by unique id (`byTag`), not in reading order. */
 export type TextCharacters = readonly TextCharacter[];
 
-/** Index of the character with `tag`, or -1 (binary search). */
 function indexOf(letters: TextCharacters, tag: ChangeTag): number {
   let [from, to] = [0, letters.length];
   while (from < to) {
@@ -34,7 +32,7 @@ function indexOf(letters: TextCharacters, tag: ChangeTag): number {
   return found && isTag(found.tag, tag) ? from : -1;
 }
 
-/** All characters in reading order, including tombstones. Iterative, as the tree is as deep as a line is long. */
+/** All characters in reading order, including tombstones. Not recursive, because the tree can be very deep. */
 function read(letters: TextCharacters): TextCharacter[] {
   type Children = Record<TextCharacter['side'], number[]>;
   const children = letters.map((): Children | undefined => undefined);
@@ -99,7 +97,7 @@ function placeAfter(
   if (!isTaken) return { parent: after, side: 'right' };
   const all = read(letters);
   const place = after === null ? -1 : all.findIndex((letter) => isTag(letter.tag, after));
-  // Character `after` has a right child, so the next character in reading order must exist.
+  // `after` already has a right child, so attach to the left of the next character, which must exist.
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
@@ -138,10 +136,7 @@ export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
   return joined;
 }
 
-/**
- * An incorrect merge, for bug injection: inserts the characters that `a` lacks at their index in `b`, so the
- * result depends on the merge order.
- */
+/** Injected bug: inserts the characters that `a` lacks at their index in `b`, so merge order matters. */
 export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
   const text = read(a);
   for (const [at, letter] of read(b).entries()) {

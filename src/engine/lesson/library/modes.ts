@@ -200,7 +200,7 @@ export const pendingLesson: Lesson = {
   ],
 };
 
-/** The guided intro as a lesson for an audience, who are asked to predict the outcome before each key event. */
+/** The guided intro as a classroom lesson, with a prediction question before each key event. */
 export const introLesson: Lesson = {
   version: 1,
   id: 'story',

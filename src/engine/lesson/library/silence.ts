@@ -119,7 +119,7 @@ const twoCities: Scenario = {
     access: CITY_ACCESS,
     deadline: ms(1000),
     key: 'wallet',
-    // Place the client Ravi west of Delhi; otherwise the label with Delhi's value would cover him on a small map.
+    // Move client Ravi west, so that Delhi's value label does not cover his marker on a small map.
     ...(id === 'ravi' && { lon: 74.5, lat: 28.3 }),
   })),
   cuts: [],

@@ -19,8 +19,7 @@ const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const
 export const sunny: Lesson = {
   version: 1,
   id: 'sunny',
-  // Clients stop before the lesson step ends, so that followers, which learn of commits after the leader, agree
-  // with it by then.
+  // Stop the clients early, so that the followers have caught up with the leader when the lesson step ends.
   run: inMumbai('ap', { path: 'crowd.size', value: 12 }, { path: 'crowd.end', value: ms(6500) }),
   starts: STARTS,
   steps: [

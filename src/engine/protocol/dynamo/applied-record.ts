@@ -1,7 +1,4 @@
-/**
- * The journal record of an applied version. Replicas write identical records at about the same time, so recent
- * ones are cached and shared, which saves a sixth of a long run's memory.
- */
+/** Builds the journal record of an applied version. Replicas share cached records, which saves a sixth of memory. */
 import { clientOf } from '../../model.ts';
 import type { DynamoRecord, DynamoVersion } from './types.ts';
 

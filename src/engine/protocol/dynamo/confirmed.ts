@@ -1,6 +1,6 @@
 /**
- * Records that `peer` has a version on disk, for data types that limit how much may be unconfirmed. Not persisted:
- * after a crash the replica assumes that peers have nothing, which is the safe side.
+ * Records that `peer` has a version on disk, for data types that limit unreplicated changes. Not persisted: after a
+ * crash, it is safe to assume that peers have nothing.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { joinVersions, merges } from './crdt-versions.ts';

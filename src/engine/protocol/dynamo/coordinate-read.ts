@@ -1,7 +1,4 @@
-/**
- * A coordinator's reads, and the read phase of updates and compare-and-sets: asks just enough replicas, uses the
- * newest version, and repairs replicas that returned an older one.
- */
+/** A coordinator's quorum reads: asks just enough replicas, takes the newest version, and repairs stale replicas. */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply, Request, Value } from '../../model.ts';
 import { ageHere } from './staleness-bounds.ts';
@@ -169,7 +166,7 @@ type Concluding = Pick<
   'request' | 'askedAt' | 'since' | 'newest' | 'age' | 'readFrom'
 >;
 
-/** Continues the operation after its read phase, or fails it if the data read is older than the staleness limit. */
+/** Continues an operation after its read phase, or fails it if the data exceeds the staleness limit. */
 function conclude(
   step: DynamoStep,
   { request, askedAt, since, newest, age: atFirst, readFrom }: Concluding,
@@ -180,7 +177,7 @@ function conclude(
   if (age > step.config.darkAfter) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // Injected bug: stamp the update with the time of its request, so that it may lose to the very version it read.
+  // Injected bug: timestamp the update with its request time, so it may be older than the version it read.
   const late = step.config.bug === 'stamp-of-send-time' ? askedAt : null;
   const seen = newest.value;
   switch (op.f) {

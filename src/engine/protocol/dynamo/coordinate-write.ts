@@ -1,7 +1,4 @@
-/**
- * A coordinator's writes: sends the version to all the key's replicas, replies after enough acknowledgements, and
- * stores hints for replicas that are down or time out.
- */
+/** A coordinator's quorum writes: replicates a version, awaits acknowledgements and stores hints for the missing. */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import { trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
@@ -16,10 +13,7 @@ import type { Coordination, Placement, DynamoStep, Target, DynamoVersion, Write 
 
 type Writing = Extract<Coordination, { kind: 'writing' }>;
 
-/**
- * Replicates a version, or refuses before sending anything. `readFrom` lists the replicas that an update read; it
- * is empty for a blind write or a retry.
- */
+/** Replicates a version, or refuses it before sending. `readFrom`: the replicas that an update read, if any. */
 export function startWrite(
   step: DynamoStep,
   version: DynamoVersion,
@@ -47,8 +41,7 @@ export function startWrite(
   state.remembered.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   trackUndelivered(step, version);
-  // Persist locally before sending if a crash must not lose this write: staleness bounds and CRDT version vectors both
-  // assume that a replica has all its own writes.
+  // Store locally before sending: staleness bounds and CRDTs assume that a replica has all its own writes.
   if (tracksStaleness(config) || merges(version)) apply(step, version);
   // Send to the other replicas without waiting for the local disk, so that all disks work in parallel.
   for (const { replica, owner } of targets) {
@@ -136,7 +129,6 @@ function acknowledgement({ version, readFrom }: Write, acked: readonly ReplicaId
   const { value, seen } = version;
   const { data } = value;
   const answeredBy = readFrom.length > 0 ? readFrom : acked;
-  // A delete has no data to return.
   if (data === null) return { outcome: 'ok', answeredBy };
   const isNumber = value.is === undefined && value.mark === undefined;
   if (seen && isNumber) return { outcome: 'ok', data, answeredBy, seen };

@@ -52,7 +52,7 @@ export function onOperationTimeout(step: DynamoStep, operation: OperationId): vo
       ? coordination.answers.map(({ from }) => from)
       : coordination.readFrom;
   out.note({ kind: 'timed-out', operation, key: op.key, phase: 'read', answered });
-  // An update that timed out before writing had no effect, so it fails. A read is reported as unknown.
+  // An update that timed out in its read phase wrote nothing, so it definitely failed. A read reports `unknown`.
   const outcome = op.f === 'read' ? 'unknown' : 'failed';
   out.respond(operation, { outcome, why: 'timed-out', answeredBy: answered });
 }

@@ -1,7 +1,4 @@
-/**
- * Versions of a state-based CRDT (Shapiro et al. 2011, section 2). They are merged rather than overwritten, so their
- * version vector (`merged`) orders them, not their timestamp.
- */
+/** Versions of a state-based CRDT (Shapiro et al. 2011, §2), ordered by version vector instead of timestamp. */
 import { hashIntegers } from '../../causality/hash.ts';
 import { compareVersions } from '../../causality/stamp.ts';
 import {
@@ -24,7 +21,7 @@ export const merges = (version: DynamoVersion): version is MergingVersion =>
 export const hasMore = (a: MergingVersion, b: MergingVersion): boolean =>
   !dominates(b.merged, a.merged);
 
-/** Hashes the version vector of a CRDT's merged changes. Versions with the same changes have the same content. */
+/** Identifies a CRDT state by hashing its version vector: equal vectors imply equal content. */
 export const mergeHashOf = (merged: VersionVector): number => hashIntegers(merged);
 
 export function joinVersions(
@@ -45,10 +42,7 @@ export function joinVersions(
   };
 }
 
-/**
- * Returns the CRDT version that results when `replica` changes `base` to `content`. The change always counts in that
- * replica's version vector entry, even if a client supplied the timestamp.
- */
+/** Returns the CRDT version after `replica` changes `base` to `content`, advancing that replica's vector entry. */
 export function withLocalChange(
   base: MergingVersion,
   { id }: Pick<Request, 'id'>,

@@ -9,7 +9,7 @@ import type { DynamoVersion } from './types.ts';
 
 const PER_CLIENT = 16;
 
-/** Recent writes per client. Optimized for `add`: every replica records every write, and retries are rare. */
+/** Recent writes per client. Optimized for `add`, since every write is recorded and retries are rare. */
 export class RecentWrites {
   /** For each client, its row in `heads` and `versions`. Rows are numbered in order of first appearance. */
   private rows = new Map<ClientId, number>();
@@ -28,7 +28,7 @@ export class RecentWrites {
     this.versions[placeOf(row, heads[2 * row + 1]!++)] = version;
   }
 
-  /** The version that an earlier attempt of this operation made, if this replica saw it. */
+  /** The version created by an earlier attempt of operation `id`, if this replica saw it. */
   of(id: OperationId): DynamoVersion | undefined {
     const row = this.rows.get(clientOf(id));
     if (row === undefined || id > this.heads[2 * row]!) return undefined;

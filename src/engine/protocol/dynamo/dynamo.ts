@@ -171,7 +171,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   numbers,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // The ring is fixed, so there is only one configuration.
+  // The replicas that decide a key are its owners. The ring never changes, so `since` is always 0.
   deciders: (state, key) => ({ groups: [walkOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {

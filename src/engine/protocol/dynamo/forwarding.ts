@@ -1,7 +1,4 @@
-/**
- * Request forwarding (Dynamo §4.5). If only a key's preference list may coordinate, any other replica forwards the
- * request to the nearest live member and relays the reply.
- */
+/** Request forwarding (Dynamo §4.5): a replica outside a key's preference list forwards to the nearest live member. */
 import { delegateOut } from '../delegate-out.ts';
 import type { Out, ReplicaId, Request } from '../../model.ts';
 import { placementOf, regionOf } from './placement.ts';
@@ -11,15 +8,14 @@ import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;
   const { live: everywhere } = placementOf(step, request.op.key);
-  // Under LOCAL_SERIAL, forward only within this region: a coordinator elsewhere would run Paxos among its own region's
-  // replicas.
+  // Under LOCAL_SERIAL, forward only within this region, since Paxos runs in the coordinator's region.
   const region = regionOf(step.config);
   const live =
     step.config.write === 'LOCAL_SERIAL'
       ? everywhere.filter((member) => region(member) === region(step.state.self))
       : everywhere;
   const [nearest] = live;
-  // With no live member to forward to, this replica refuses the request itself.
+  // Handle the request here if this replica is in the preference list, or no member of that list is alive.
   if (nearest === undefined || live.includes(step.state.self)) return false;
   step.out.send(nearest, { kind: 'pass-on', request });
   return true;
@@ -31,7 +27,7 @@ export function onPassOn(step: DynamoStep, from: ReplicaId, { id }: Request): Dy
   return { ...step, out: withForwardedReplies(step.state, step.out) };
 }
 
-/** Wraps `out` so that replies to forwarded requests go to the forwarder. Returns `out` if there are none. */
+/** Wraps `out` so that replies to forwarded requests go back to the forwarding replica. */
 export function withForwardedReplies(state: DynamoState, out: Out<DynamoTypes>): Out<DynamoTypes> {
   return state.passedOnBy.size === 0 ? out : sendingBack(state, out);
 }

@@ -1,7 +1,4 @@
-/**
- * Hinted handoff (Dynamo §4.6): versions stored for an unreachable replica are sent once it is believed alive
- * again, and deleted only after it acknowledges them.
- */
+/** Hinted handoff (Dynamo §4.6): hints are sent when their owner seems alive, and deleted once acknowledged. */
 import { INITIAL } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
 import { NEVER, trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
@@ -61,8 +58,8 @@ export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersi
 }
 
 /**
- * With staleness bounds on, a restarted replica does not know which writes it had delivered, so it hands off
- * everything it holds to all peers. Not journaled, since every start repeats it.
+ * After a restart, resends all stored versions to all peers: staleness bounds need to know which writes were delivered,
+ * and the crash lost that.
  */
 export function resendAllAfterRestart(step: DynamoStep): void {
   const { state, config, now } = step;

@@ -1,7 +1,4 @@
-/**
- * A replica's hints for others (Dynamo §4.6), oldest first. A partition leaves thousands, so an insert scans the
- * list only if the hint may be a duplicate.
- */
+/** A replica's hints for others (Dynamo §4.6). A partition leaves thousands, so inserts avoid scanning the list. */
 import { clientOf } from '../../model.ts';
 import type { ClientId, ReplicaId, VersionId } from '../../model.ts';
 import { merges } from './crdt-versions.ts';
@@ -14,10 +11,7 @@ export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
   latest: latest.map((byClient) => new Map(byClient)),
 });
 
-/**
- * The id with which a hint is acknowledged. For a CRDT it hashes the merged changes, so acknowledging an older state
- * does not delete a newer hint.
- */
+/** The id that acknowledges a hint. For a CRDT it hashes the state, so an old ack cannot delete a newer hint. */
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
 /** Finds the hint that this version would replace. There is one hint per key for a CRDT, else one per write. */

@@ -5,10 +5,7 @@ import { ringUnder } from './placement.ts';
 import { walkOf } from './ring.ts';
 import type { DynamoConfig, DynamoRecord, DynamoVersion } from './types.ts';
 
-/**
- * Converts a version from the Raft log when a service switches to Dynamo. In version vectors, the log counts as one
- * extra replica.
- */
+/** Converts a Raft version when a service switches to Dynamo. The Raft log gets its own version vector entry. */
 function versionOf(
   held: HeldVersion,
   { members, kindOf }: DynamoConfig,
@@ -29,8 +26,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal when its service switches to Dynamo: it stores the keys that it owns, and keeps hints for
- * the others. Content that the switch converts (`move`) is hinted to all other owners too, so that it spreads quickly.
+ * Builds a replica's journal when its service switches to Dynamo: it stores the keys it owns and keeps hints for the
+ * rest. Values that the switch converts are also hinted to all other owners, to spread quickly.
  */
 export function inherit(
   self: ReplicaId,

@@ -17,7 +17,6 @@ export interface InspectedVersion {
   readonly stamp: Stamp;
 }
 
-/** An acceptor's state for one key. */
 export interface InspectedAcceptor {
   readonly key: Key;
   readonly promised: Ballot;
@@ -45,10 +44,7 @@ export interface DynamoInspection extends ReplicaInspection {
     readonly storedAt: Micros;
   })[];
   readonly hintCount: number;
-  /**
-   * Paxos state for display: the keys with the highest promised ballots, and the oldest proposers. Empty if this
-   * replica has not run Paxos.
-   */
+  /** Paxos state for display, limited to the acceptors with the highest ballots and the oldest proposers. */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;
   readonly proposers: readonly InspectedProposer[];

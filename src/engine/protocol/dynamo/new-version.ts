@@ -9,10 +9,7 @@ import type { MergingVersion } from './crdt-versions.ts';
 import { stored } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
-/**
- * Creates a version. `base` is the version read by an update or compare-and-set; null for a blind write. `dated`
- * forces the timestamp, for Paxos and for an injected bug.
- */
+/** Creates a version. `base` is the version read first; null for a blind write. `dated` overrides the timestamp. */
 export function newVersion(
   step: DynamoStep,
   request: Request,
@@ -45,7 +42,7 @@ function changeContext(
   return shown ? { ...at, shown } : at;
 }
 
-/** Applies a change to the version read. Returns the new version, the limit that refuses it, or null if declined. */
+/** Applies an update to the version read. Returns the new version, the limit that it violates, or null if declined. */
 export function changedVersion(
   step: DynamoStep,
   request: Request,
@@ -59,10 +56,7 @@ export function changedVersion(
   return newVersion(step, request, content, read, dated);
 }
 
-/**
- * Like `changedVersion`, for a CRDT. Joins the version read with the local one first, so that the result includes
- * all of this coordinator's earlier changes.
- */
+/** Applies an update to a CRDT, after merging the version read with the local one so that no local change is lost. */
 export function mergingVersion(
   step: DynamoStep,
   request: Request,

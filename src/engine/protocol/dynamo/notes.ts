@@ -36,7 +36,7 @@ export type PaxosNote =
 
 export type DynamoNote =
   | PaxosNote
-  /** A coordinator starts an operation's read or write phase on the replicas `asked`. */
+  /** Event: a coordinator starts an operation's read or write phase. */
   | {
       readonly kind: 'coordinated';
       readonly operation: OperationId;
@@ -92,7 +92,7 @@ export type DynamoNote =
       readonly version: VersionId;
       readonly replicas: readonly ReplicaId[];
     }
-  /** Last-write-wins dropped a version that the winner does not descend from. */
+  /** Event: last-write-wins discarded a version that the winning write had not seen. */
   | {
       readonly kind: 'superseded';
       readonly key: Key;
@@ -108,7 +108,7 @@ export type DynamoNote =
   | { readonly kind: 'suspected'; readonly replica: ReplicaId }
   | { readonly kind: 'alive-again'; readonly replica: ReplicaId };
 
-/** All kinds of event that Dynamo reports. Each must occur in a golden trace. */
+/** All kinds of event that Dynamo reports. A test checks that each occurs in a recorded trace. */
 export const DYNAMO_NOTES = [
   'coordinated',
   'unavailable',

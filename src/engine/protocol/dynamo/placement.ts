@@ -85,7 +85,7 @@ function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Place
   };
 }
 
-/** Removes and returns the next fallback replica, preferring the owner's region. */
+/** Removes a fallback replica from `healthy` and returns it, preferring one in the owner's region. */
 function takeFallback(
   owner: ReplicaId,
   healthy: ReplicaId[],
@@ -120,16 +120,13 @@ export function sentTo(
   return justEnough(required[phase], shuffled(live, by), regionOf(config));
 }
 
-/** Shuffles deterministically by hashing `by`, since a step has no random source. */
+/** Shuffles deterministically by hashing `by`, since protocol code has no random number source. */
 function shuffled(replicas: readonly ReplicaId[], by: readonly number[]): readonly ReplicaId[] {
   const draws = new Map(replicas.map((replica) => [replica, hashIntegers([...by, replica])]));
   return replicas.toSorted((a, b) => draws.get(a)! - draws.get(b)!);
 }
 
-/**
- * Orders targets: the coordinator, then owners, then fallbacks (which hold only recent writes). Within each group
- * by round trip, then ring order.
- */
+/** Sorts targets: the coordinator, then owners, then fallback replicas; each group by round-trip time. */
 function nearestFirst(state: DynamoState, targets: readonly Target[]): readonly Target[] {
   const standsIn = ({ replica, owner }: Target): number =>
     replica === owner || replica === state.self ? 0 : 1;

@@ -1,7 +1,4 @@
-/**
- * Quorum arithmetic for the tunable mode's panel: the guaranteed overlap of reads and writes, and what a
- * coordinator can do with only some replicas reachable. Tests compare it with simulated runs.
- */
+/** Quorum arithmetic for the UI: read/write overlap, and which operations can succeed during a partition. */
 import type { Key, ReplicaId } from '../../model.ts';
 import type { ReadWriteAbility } from '../record.ts';
 import { justEnough, requirement, shortage } from './levels.ts';
@@ -48,7 +45,7 @@ export function leastOverlap(
   owners: readonly ReplicaId[],
   region: RegionOf,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
-  // Choose the region-bound quorum first, since the other is free to avoid it.
+  // Pick the quorum that is tied to regions first; the other can then avoid its replicas to minimize overlap.
   if (isAnywhere(write) && !isAnywhere(read)) {
     const swapped = leastOverlap(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };

@@ -17,10 +17,7 @@ export function findStaleReplicas(
   return { right, stale };
 }
 
-/**
- * Repairs the `stale` replicas, the local one at once. Returns the remote ones, which acknowledge unless
- * `operation` is 0.
- */
+/** Sends `newest` to the `stale` replicas and returns the remote ones. They acknowledge unless `operation` is 0. */
 export function repair(
   step: DynamoStep,
   newest: DynamoVersion,

@@ -29,9 +29,9 @@ function convergenceBound({
   readRepair,
 }: DynamoConfig): number {
   const noticed = heartbeat + suspectAfter;
-  // A silent replica gets a hint only after the write has timed out.
+  // Time to deliver a hint: it is stored after the write times out, and sent within one `hintInterval`.
   const hints = hintedHandoff ? writeTimeout + hintInterval : 0;
-  // Anti-entropy visits one peer per round.
+  // Anti-entropy visits one peer per round, so comparing with all of them takes `members.length - 1` rounds.
   const compared = SPREAD * antiEntropyInterval * (members.length - 1);
   if (hints + compared === 0) return readRepair === 'off' ? noticed : Infinity;
   return noticed + hints + compared;
@@ -43,10 +43,7 @@ function ownersOf(setup: ProtocolSetup, key: string): readonly number[] {
   return everywhere ? [...setup.hosts.keys()] : walkUnder(resolveDynamoConfig(setup), key).owners;
 }
 
-/**
- * True if the coordinator picks the nearest remote replicas for some operations, instead of asking all of them or only
- * itself.
- */
+/** True if some reads or writes go only to the nearest remote replicas, instead of to all. */
 function picksNearestReplicas(setup: ProtocolSetup): boolean {
   const { n, perRegion, readFanout, writeFanout, read, write, outside } =
     resolveDynamoConfig(setup);

@@ -27,7 +27,6 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
     readRepair,
     initial,
     kindOf,
-    // The seed for random quorums.
     salt: Math.floor(setup.draw('quorums') * 2 ** 32),
     outside: outsideOf(setup),
     membersCoordinate: coordinator === 'member',
@@ -35,10 +34,7 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
   });
 }
 
-/**
- * Staleness bounds force a sync before each acknowledgement (`batch`), because they would be wrong if a crash lost
- * an acknowledged write.
- */
+/** The commit log mode. Staleness bounds force `batch`, since they assume that no acknowledged write is lost. */
 function resolveCommitLog({
   age,
   darkAfter,

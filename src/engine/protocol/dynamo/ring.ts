@@ -6,7 +6,7 @@
 import { hashText32 } from '../../causality/hash.ts';
 import type { Key, ReplicaId } from '../../model.ts';
 
-/** Virtual nodes per replica: enough to balance the load, few enough to walk cheaply. */
+/** Virtual nodes per replica: enough to balance the load, few enough to keep lookups cheap. */
 const POINTS_PER_REPLICA = 32;
 
 interface Point {

@@ -29,7 +29,7 @@ export function measureRoundTrip(
 ): void {
   let { roundTrip, spread } = state.ways[from]!;
   if (echo !== null && held > suspectAfter) {
-    // The peer does not receive our messages, so rank it as the farthest.
+    // The peer has not heard from us for longer than `suspectAfter`, so rank it as the farthest.
     roundTrip = FAR;
     spread = 0;
   } else if (echo !== null) {
@@ -47,10 +47,7 @@ export function rankOf({ self, nearness }: DynamoState, replica: ReplicaId): num
   return replica === self ? -1 : nearness.findIndex((group) => group.includes(replica));
 }
 
-/**
- * Reorders the peers only if round trips differ by more than their jitter, so that cached placements are rarely
- * invalidated.
- */
+/** Re-ranks peers by round-trip time, ignoring differences within jitter so that cached placements stay valid. */
 export function keepInOrder(state: DynamoState): void {
   if (isInOrder(state)) return;
   state.nearness = grouped(state);
@@ -60,7 +57,7 @@ export function keepInOrder(state: DynamoState): void {
 const atLeast = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip - spread;
 const atMost = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip + spread;
 
-/** True if the peers are still ranked by distance: none is clearly slower than one ranked the same or farther. */
+/** True if `nearness` still matches the measured round-trip times, allowing for jitter. */
 function isInOrder({ ways, nearness }: DynamoState): boolean {
   let nearest = Infinity;
   for (let i = nearness.length - 1; i >= 0; i -= 1) {

@@ -19,9 +19,8 @@ export interface DynamoScenarioSettings {
   /** Replication factor per region, instead of `n` (Cassandra's NetworkTopologyStrategy). */
   perRegion?: number;
   hintedHandoff?: boolean;
-  /** Interval between attempts to hand off hints. */
   hintInterval?: Micros;
-  /** `return` (default): also hand off as soon as the owner is heard from. `interval`: only on the timer. */
+  /** When hints are sent. `interval`: only on the timer. `return` (default): also as soon as their owner is back. */
   handOffAt?: 'return' | 'interval';
   hintWindow?: Micros;
   antiEntropyInterval?: Micros; // 0 disables anti-entropy.
@@ -32,7 +31,7 @@ export interface DynamoScenarioSettings {
   suspectAfter?: Micros;
   heartbeat?: Micros;
   stamp?: 'coordinator' | 'client';
-  /** If true, a coordinator stamps with its raw clock, even if that is behind a version it holds. */
+  /** If true, a coordinator timestamps writes with its clock as is, even if it holds a later timestamp. */
   bareClock?: boolean;
   /**
    * Which replica coordinates. `any-replica` (default): the one the client asks, owner or not. `member`: an owner
@@ -55,13 +54,11 @@ export interface DynamoScenarioSettings {
   /** Sync interval of a periodic commit log. */
   commitLogInterval?: Micros; // Default: 10 s, as in Cassandra.
   /**
-   * If true, replies state a bound on their staleness. This requires every host to store every key, and forces a
-   * sync before each acknowledgement, as `darkAfter` does too.
+   * If true, replies state a staleness bound. Requires full replication, and forces a sync before each acknowledgement.
    */
   age?: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Absent means no limit. */
   darkAfter?: Micros;
-  /** An injected bug. */
   bug?: DynamoBug;
 }
 
@@ -98,10 +95,7 @@ export const dynamoSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
 
-/**
- * Rejects staleness bounds unless every host stores every key: otherwise a replica could not tell which writes it still
- * lacks.
- */
+/** Rejects staleness bounds unless every host stores every key, which computing them requires. */
 function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
   const { age, darkAfter, n, perRegion, coordinator } = settings as DynamoScenarioSettings;
   const boundSetting = age === true ? 'age' : darkAfter !== undefined && 'darkAfter';
@@ -129,7 +123,6 @@ export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailu
   if (perRegion !== undefined) {
     if (n !== undefined)
       return fieldConflict(`${path}.dynamo.perRegion`, 'either', `${path}.dynamo.n`);
-    // Every region needs at least `perRegion` hosts.
     const fewest = Math.min(...hostsPerRegion(regions).values());
     if (perRegion > fewest) return tooMany(`${path}.dynamo.perRegion`, perRegion, fewest);
   }

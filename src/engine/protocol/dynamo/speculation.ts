@@ -56,7 +56,7 @@ export function onSpeculationTimer(step: DynamoStep, operation: OperationId): vo
   if (waiting?.kind === 'repairing') repairOthers(step, waiting);
 }
 
-/** Sends the read to the nearest unasked replica that would count towards an unmet quorum. */
+/** Sends the read to one more replica: the nearest that would help to complete the quorum. */
 function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 'reading' }>): void {
   const { state, config, out } = step;
   const { id, op } = reading.request;
@@ -75,7 +75,7 @@ function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 're
   state.coordinations.set(id, { ...reading, asked });
 }
 
-/** Sends a slow blocking repair to the owners that were not read, whose acknowledgements also count. */
+/** If a blocking read repair is slow, sends it to the key's other replicas too; their acknowledgements also count. */
 function repairOthers(
   step: DynamoStep,
   { request, newest, readFrom }: Extract<Coordination, { kind: 'repairing' }>,

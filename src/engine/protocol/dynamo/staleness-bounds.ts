@@ -50,7 +50,7 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/** The time, in `peer`'s clock, up to which it has all writes made here; null if unknown. */
+/** The time, on `peer`'s clock, up to which `peer` has all of this replica's writes; null if unknown. */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;

@@ -51,10 +51,7 @@ export function stored(state: DynamoState, config: DynamoConfig, key: Key): Dyna
   return state.store.get(key) ?? initialVersion(config, key);
 }
 
-/**
- * The version that a read gets from this replica. A sloppy-quorum fallback also consults its hints; an owner's
- * store already includes them.
- */
+/** The version that a read gets from this replica. A replica that does not own the key also checks its hints. */
 export function readable(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
   const own = stored(state, config, key);
   if (isOwner(state, key, state.self)) return own;
@@ -80,8 +77,7 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
     state.changed = appended(state.changed, key);
     out.persist(appliedRecord(taken), config.commitLog === 'batch');
   }
-  // The same write may arrive twice with different timestamps (a retry through another coordinator); that is not a
-  // conflict.
+  // A retry through another coordinator gives the same write a second timestamp. That is not a conflict.
   const sameId = current.value.id === version.value.id;
   // Report a concurrent version that last-write-wins discards, but only the first time it is seen.
   if (!knew && !sameId && !dominates(kept.vector, dropped.vector)) {
@@ -164,10 +160,7 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
   }
 }
 
-/**
- * Records a version's vector, id and (if made here) timestamp. Returns true if its whole causal history was
- * already known.
- */
+/** Records a version's vector, id and timestamp. Returns true if its whole causal history was already known. */
 function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const { key, vector } = version;
   const context = state.contexts.get(key) ?? NO_HISTORY;

@@ -1,14 +1,11 @@
-/**
- * The name of an operation's timeout timer. Recent names are cached, because formatting the id costs more than
- * setting or cancelling the timer.
- */
+/** The name of an operation's timeout timer. Names are cached, since formatting one costs more than using it. */
 import { clientOf } from '../../model.ts';
 import type { OperationId } from '../../model.ts';
 
 type Name = `operation/${OperationId}`;
 
 const CACHE_SIZE = 256;
-/** The cache has one entry per client, modulo its size. */
+/** One cache slot per client, indexed by client id modulo `CACHE_SIZE`. */
 const ids = new Float64Array(CACHE_SIZE).fill(NaN);
 const names = new Array<Name>(CACHE_SIZE);
 

@@ -24,10 +24,7 @@ import type { Ring } from './ring.ts';
 /** A percentile in Cassandra's notation, "50p" to "99.9p". */
 export type Percentile = `${number}p`;
 
-/**
- * Which replicas to contact. `all`: every live one. `quorum`: just enough, nearest first. `random-quorum`: just
- * enough, at random.
- */
+/** Which replicas to contact: all live ones, the nearest quorum, or a random quorum. */
 export type Fanout = 'all' | 'quorum' | 'random-quorum';
 
 export interface DynamoConfig {
@@ -43,13 +40,11 @@ export interface DynamoConfig {
   readonly n: number;
   /** Replication factor per region, overriding `n`. Null to ignore regions. */
   readonly perRegion: number | null;
-  /** Each key's value before any write. */
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
   readonly hintedHandoff: boolean;
-  /** Interval between attempts to hand off hints. */
   readonly hintInterval: Micros;
-  /** `return`: also hand off as soon as the owner is heard from again. `interval`: only on the timer. */
+  /** When hints are sent. `interval`: only on the timer. `return`: also as soon as their owner is back. */
   readonly handOffAt: 'return' | 'interval';
   /** No new hints are stored for an owner that has been down longer than this. Existing ones stay. */
   readonly hintWindow: Micros;
@@ -65,7 +60,7 @@ export interface DynamoConfig {
    * raw clock, with ties broken by client. Simplification: a client uses its replica's clock.
    */
   readonly stamp: 'coordinator' | 'client';
-  /** If true, a coordinator stamps with its raw clock, as in Cassandra. */
+  /** If true, a coordinator timestamps writes with its clock as is, like Cassandra, ignoring stored timestamps. */
   readonly bareClock: boolean;
   readonly readFanout: Fanout;
   readonly writeFanout: Fanout;
@@ -75,10 +70,7 @@ export interface DynamoConfig {
   readonly outside: readonly ReplicaId[];
   /** If true, only replicas on a key's preference list coordinate; others forward the request. */
   readonly membersCoordinate: boolean;
-  /**
-   * Delay after which an unfinished read asks one more replica; 0 means never. "99p" means that percentile of the
-   * coordinator's recent reads.
-   */
+  /** Delay before a slow read asks one more replica, or a percentile of recent read latency. 0 means never. */
   readonly speculativeRetry: Micros | Percentile;
   /** `batch`: sync to disk before acknowledging. `periodic`: sync later. */
   readonly commitLog: 'batch' | 'periodic';
@@ -119,12 +111,9 @@ export type DynamoBug = (typeof DYNAMO_BUGS)[number];
 
 export interface DynamoVersion extends HeldVersion {
   readonly stamp: Stamp;
-  /**
-   * The version vector. Last-write-wins ignores it; it only shows whether an overwritten write was seen by its
-   * successor or lost.
-   */
+  /** Version vector, used only to detect lost writes. Last-write-wins ignores it. */
   readonly vector: VersionVector;
-  /** The value that an update or compare-and-set read, so that any holder can answer a retry. */
+  /** The value that an update or compare-and-set read, kept so that any replica can answer a retry. */
   readonly seen: Value | null;
 }
 
@@ -139,10 +128,7 @@ export interface Hint {
 export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
-  /**
-   * By owner and client: the highest write id ever stored as a hint. A higher id must be new, so no duplicate check is
-   * needed.
-   */
+  /** By owner and client: the highest write id ever hinted. A higher id needs no duplicate check. */
   readonly latest: Map<ClientId, VersionId>[];
 }
 
@@ -158,7 +144,7 @@ export interface UndeliveredVersion {
 export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly sentAt: Micros;
-  /** `sentAt` of the last heartbeat from the receiver, or null if none. `held` is how long ago it arrived. */
+  /** Echoes `sentAt` of the receiver's last heartbeat, if any. `held` is how long ago that heartbeat arrived. */
   readonly echo: Micros | null;
   readonly held: Micros;
   /** The receiver has all of the sender's writes up to this time, in the receiver's monotonic clock. */
@@ -192,7 +178,7 @@ export type DynamoMessage =
   | { readonly kind: 'handoff'; readonly versions: readonly DynamoVersion[] }
   | { readonly kind: 'handoff-ack'; readonly ids: readonly number[] }
   | { readonly kind: 'merkle'; readonly depth: number; readonly nodes: readonly MerkleNode[] }
-  /** The sender's versions in these Merkle leaves. If `answer`, the receiver returns any newer ones. */
+  /** The sender's versions in these Merkle leaves. If `answer` is set, the receiver replies with its newer ones. */
   | {
       readonly kind: 'merkle-versions';
       readonly leaves: readonly number[];
@@ -247,15 +233,15 @@ export interface Placed {
 
 /** The replicas and quorums for a key, valid while the same replicas are believed alive. */
 export interface Placement extends Placed {
-  /** The targets' replicas, nearest first. */
+  /** The live replicas that serve the key, nearest first. */
   readonly live: readonly ReplicaId[];
   /** The quorums that the read and write levels require, counted over the owners. */
   readonly required: { readonly read: Requirement; readonly write: Requirement };
-  /** The nearest live replicas that just meet each level. */
+  /** For reads and for writes: the nearest live replicas that are just enough for a quorum. */
   readonly enough: { readonly read: readonly ReplicaId[]; readonly write: readonly ReplicaId[] };
 }
 
-/** The constant part of a write that is waiting for acknowledgements. */
+/** The unchanging data of a write that is waiting for acknowledgements. */
 export interface Write {
   readonly version: DynamoVersion;
   /** The replicas that an update read. Empty for a blind write or a retry. */
@@ -287,7 +273,7 @@ export type Coordination =
       readonly newest: DynamoVersion;
       readonly age: Micros;
       readonly readFrom: readonly ReplicaId[];
-      /** The replicas known to have the newest version, or that do not need it. */
+      /** The replicas that need no further repair. */
       readonly upToDate: readonly ReplicaId[];
     }
   | {
@@ -313,7 +299,7 @@ export interface ReadTimes {
   /** Ring buffer of the latest read latencies. */
   readonly recent: Micros[];
   count: number;
-  /** The current speculation delay. `reckonedAt` is when it was computed. */
+  /** The current delay before a speculative retry. `reckonedAt` is when it was computed. */
   patience: Micros;
   reckonedAt: Micros;
 }
@@ -331,19 +317,17 @@ export interface DynamoState {
   debts: readonly UndeliveredVersion[];
   /** By key and replica: the version it is known to have. Tracked only for data types that need it. */
   readonly confirmed: Map<Key, readonly (DynamoVersion | null)[]>;
-  /** By peer: the monotonic time up to which all of its writes are here. */
+  /** By peer: this replica has all of that peer's writes up to this monotonic time. */
   readonly upTo: Micros[];
   /** Each client's latest writes seen here, so that a retry keeps its original timestamp. */
   readonly remembered: RecentWrites;
   /** Each client's latest update declined here, so that a retry gets the same reply. */
   readonly declined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;
-  /** Paxos state, used only at the consistency levels SERIAL and LOCAL_SERIAL. */
   readonly paxos: PaxosState;
   /** For each forwarded request coordinated here, the replica that forwarded it. */
   readonly passedOnBy: Map<OperationId, ReplicaId>;
   lastStamp: Micros;
-  /** When each replica was last heard from, indexed by replica id. */
   readonly heardAt: Micros[];
   readonly suspected: Set<ReplicaId>;
   /** Round-trip measurements, indexed by replica id. */
@@ -356,7 +340,7 @@ export interface DynamoState {
   readonly readTimes: ReadTimes;
   /** Number of anti-entropy rounds so far, which selects the next peer. */
   rounds: number;
-  /** The keys whose stored version changed in the current or last step. */
+  /** The keys whose stored version changed while handling the latest input. */
   changed: readonly Key[];
 }
 

@@ -1,7 +1,4 @@
-/**
- * How this simulator's defaults differ from the Dynamo paper's. Cassandra is the reference where the paper gives
- * no number or relies on siblings, which are not modelled.
- */
+/** How this simulator's defaults differ from the Dynamo paper's, or from Cassandra's where the paper does not apply. */
 import type { ProtocolSetup, UpstreamDefault } from '../record.ts';
 import { outsideOf } from './resolve-config.ts';
 import { hostsPerRegion } from './settings-schema.ts';
@@ -21,8 +18,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     },
   },
   {
-    // Cassandra has no default replication factor; DataStax ("Data replication") advises three replicas per data
-    // centre. The user sets R and W in this mode.
+    // Cassandra has no default replication factor; DataStax ("Data replication") advises three per data centre.
     id: 'copies',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -49,8 +45,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { readFanout: 'all' } },
   },
   {
-    // Cassandra, FailureDetector.java: phi_convict_threshold 8 means 8 × ln 10 gossip intervals of 1 s. Dynamo
-    // detects failure "quickly", from a missing reply (§4.8.3).
+    // Cassandra suspects a node after about 18 s: phi_convict_threshold 8 × ln 10 × 1 s (FailureDetector.java).
     id: 'detector',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -82,7 +77,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { stamp: 'client' } },
   },
   {
-    // Cassandra, ClientState.getTimestamp: the node's clock, unique per node, ignoring stored cells.
+    // Cassandra timestamps writes with the node's clock, ignoring stored timestamps (ClientState.getTimestamp).
     id: 'clock',
     modes: ['ap', 'tunable'],
     whose: 'cassandra',
@@ -115,7 +110,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
   },
 ] as const satisfies readonly UpstreamDefault[];
 
-/** The usual replication factor of real deployments. A service with fewer hosts keeps its own. */
+/** The usual replication factor of real deployments. */
 const USUAL_REPLICATION = 3;
 
 /** Returns settings for three replicas per key, or null if the service's settings or levels forbid it. */

@@ -47,7 +47,7 @@ export function messageClass(message: DynamoMessage): MessageClass {
   }
 }
 
-/** Heartbeats bypass the host's queue, or load alone would look like a failure. */
+/** A message's processing time. Heartbeats skip the host's queue, or load alone would look like a failure. */
 export function serviceMicros(message: DynamoMessage, unit: Micros): Micros {
   return message.kind === 'heartbeat' ? 0 : unit;
 }
@@ -59,17 +59,11 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
   return { kind: 'pass-back', id: message.request.id, reply };
 }
 
-/**
- * True for forwarded requests and their replies, which must not be duplicated: one copy could be refused while the
- * other is applied.
- */
+/** True for messages that the network must not duplicate: one copy could be refused while the other is applied. */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 
-/**
- * The ids of the versions in a message that its receiver may store. A read reply only informs the coordinator, so
- * it has none.
- */
+/** The ids of the versions that a message's receiver may store. None for a read reply, which is not stored. */
 export function carries(message: DynamoMessage): readonly VersionId[] {
   if (message.kind === 'copy') return [message.version.value.id];
   if (message.kind === 'read-reply') return NO_IDS;
@@ -104,7 +98,7 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/** The numbers to hash into the trace, as a fast path for the message kinds that make up 90% of traffic. */
+/** The fields to hash into the run's trace, as a fast path for common messages; null for the others. */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   if (message.kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;

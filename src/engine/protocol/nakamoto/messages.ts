@@ -6,10 +6,7 @@ export type NakamotoMessage =
   /** Carries a newly mined block, or the blocks requested by `get-blocks`, oldest first. */
   | { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] }
   | { readonly kind: 'tip'; readonly height: number }
-  /**
-   * Requests missing blocks. `locator` samples the sender's chain, newest first, so that the receiver can find a common
-   * ancestor.
-   */
+  /** Requests missing blocks. `locator` samples the sender's chain, newest first, to find a common ancestor. */
   | { readonly kind: 'get-blocks'; readonly locator: readonly BlockId[] };
 
 export type NakamotoNote =

@@ -58,7 +58,7 @@ export interface NakamotoState {
 interface Types {
   State: NakamotoState;
   Config: NakamotoConfig;
-  /** The new blocks of one message, so that a restart passes through the same tips as the replica did. */
+  /** One journal record per message received, so that replay after a restart makes the same chain choices. */
   Record: { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] };
   Timer: NakamotoTimer;
   Message: NakamotoMessage;
@@ -158,7 +158,7 @@ function refusalOf(state: NakamotoState, request: Request): Reply | null {
   return reply.outcome === 'ok' ? null : reply;
 }
 
-/** Removes the waiting requests whose money the chain has spent, and returns their refusals. */
+/** Removes from the mempool the payments whose money is already spent, and returns their refusals. */
 function dropConflicts(state: NakamotoState): Map<OperationId, Reply> {
   const refusals = new Map<OperationId, Reply>();
   for (const [id, request] of state.mempool) {
@@ -174,10 +174,7 @@ function answer(state: NakamotoState, id: OperationId, reply: Reply, out: Out<Ty
   if (state.asked.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
 }
 
-/**
- * Answers the requests that have enough confirmations, and drops those whose money another payment in the chain has
- * spent.
- */
+/** Answers the requests that have enough confirmations, and drops payments whose money is already spent. */
 function settle(state: NakamotoState, out: Out<Types>): void {
   const confirmed = confirmedIn(state).block.height;
   for (const id of state.asked) {
@@ -275,9 +272,7 @@ const CLASSES: Readonly<Record<NakamotoMessage['kind'], MessageClass>> = {
 const carries = (message: NakamotoMessage): OperationId[] =>
   message.kind === 'blocks' ? requestIdsIn(message.blocks) : [];
 
-/**
- * The chain that a crashed replica will recover from its journal. It ends at the highest block, the earliest on a tie.
- */
+/** The longest chain in a crashed replica's journal. On a tie, the one received first. */
 function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
   const blocks = new Map(
     journal.flatMap((record) => record.blocks).map((block) => [block.id, block]),
@@ -289,8 +284,7 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // Rank all chains equally, since a shorter one may still overtake. So a payment counts as lost only when no replica's
-  // chain has it.
+  // Rank all chains equally, since any may still win: a payment is lost only if no replica's chain has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -313,7 +307,7 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Otherwise a payment that was dropped long ago would be mined as soon as a deposit covers it.
+      // Drop double spends after each replayed record, or a later deposit would revive a rejected payment.
       dropConflicts(state);
     }
     return state;

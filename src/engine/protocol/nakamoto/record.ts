@@ -17,7 +17,7 @@ import { confirmedIn, isOnChain, nakamotoProtocol as protocol } from './nakamoto
 import type { NakamotoConfig, NakamotoState } from './nakamoto.ts';
 
 const CONFIRMATIONS_MAX = 1000;
-/** A replica keeps the balances after every block, so the number of blocks in a run must stay small. */
+/** Lower bound that limits memory use, since a replica keeps the balances after every block. */
 const BLOCK_INTERVAL_MIN = 100_000;
 
 const schema = v.strictObject({
@@ -73,10 +73,7 @@ function inspect(state: NakamotoState): NakamotoInspection {
   return { protocol: 'nakamoto', ...shown, confirmed, stale: others.length };
 }
 
-/**
- * How many mean block intervals to wait for the next block to break a tie between chains. Longer waits occur once in a
- * million.
- */
+/** Block intervals to allow for the next block to resolve a fork. Only one wait in a million is longer. */
 const INTERVALS = 14;
 
 export const nakamoto = {

@@ -1,7 +1,4 @@
-/**
- * Tracks a replica's load and its peers' responsiveness for policy rules, using only the replica's own messages and
- * clock.
- */
+/** Tracks a replica's load and its peers' responsiveness, as inputs to the policy rules. */
 import { SECOND } from '../../model.ts';
 import type { Micros, OperationId, ReplicaId } from '../../model.ts';
 import type { PolicyConfig, Rule } from './config.ts';

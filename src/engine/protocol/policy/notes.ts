@@ -1,7 +1,7 @@
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 
-/** The measurements with which a replica evaluated its policy rules. Those that no rule uses are absent. */
+/** The measurements on which a replica based its choice of policy rule. Unused ones are absent. */
 export interface Signals {
   readonly load?: number;
   readonly late?: number;
@@ -26,7 +26,7 @@ export interface PolicyNote {
   readonly seen: Signals;
 }
 
-/** Sent to a peer to which the protocol has sent nothing recently, so that the peer can treat silence as a fault. */
+/** A keep-alive, sent to a peer that has had no other message recently, so that silence implies a fault. */
 export interface HealthCheck {
   readonly kind: 'health-check';
 }

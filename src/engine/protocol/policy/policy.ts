@@ -70,9 +70,7 @@ function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: E
   return true;
 }
 
-/**
- * The membership change or takeover that a newly active rule requests, if any, in the form that an operator would send.
- */
+/** The membership change or forced takeover that a newly active rule asks for, if any. */
 function commandFor(
   protocol: Protocol<ProtocolTypes>,
   state: State,
@@ -86,8 +84,7 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica already leads, so it changes the members at once. `order: 0` is the lowest priority, so any other
-  // replica's takeover wins.
+  // Already the leader, so change the voters at once. With `yields`, another replica's takeover wins over this one.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 

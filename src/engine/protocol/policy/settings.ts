@@ -1,4 +1,3 @@
-/** The format of a service's policy in a scenario. README.md describes each field. */
 import * as v from 'valibot';
 import type { Micros } from '../../model.ts';
 import {
@@ -32,7 +31,7 @@ export interface PolicyRule {
   off?: boolean;
   /** The hosts whose replicas follow the rule. Default: all. */
   hosts?: string[];
-  /** The rule's condition. If absent, the rule always matches. */
+  /** If absent, the rule always matches. */
   when?: RuleCondition;
   read?: ConsistencyLevelName | number;
   write?: ConsistencyLevelName | number;
@@ -40,10 +39,7 @@ export interface PolicyRule {
   refuse?: true;
   /** When the rule becomes active, requests a membership change to these voters, like the `members` intervention. */
   members?: string[];
-  /**
-   * When the rule becomes active, the replica forces itself to be leader, of `members` or alone, and serves requests
-   * after `delay`.
-   */
+  /** When the rule becomes active, the replica forces itself to lead `members` (or only itself) after `delay`. */
   takeover?: true;
   delay?: Micros;
 }

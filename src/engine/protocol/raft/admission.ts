@@ -1,7 +1,4 @@
-/**
- * Admission control for a leader that calls other services: refuses requests that need a service whose circuit
- * breaker is open or whose rate limit is used up.
- */
+/** Admission control: refuses a request if a service it needs has an open circuit breaker or is at its rate limit. */
 import type { Call, Returned } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';
 import type { Micros, OperationId, Out } from '../../model.ts';
@@ -45,7 +42,7 @@ function setBreakers(
   admission.breakers = breakers;
 }
 
-/** Returns why a request is refused, or admits and counts it and returns null. */
+/** Returns the reason for refusing a request, or null after admitting it. */
 export function admitOrRefuse(
   admission: AdmissionState,
   entrant: AdmissionRequest,

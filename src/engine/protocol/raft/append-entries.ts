@@ -52,7 +52,7 @@ export function onAppendEntries(
   if (isHasty) reply(state, context, from, message, match, null);
   storeEntries(state, context, prevLogIndex + 1, entries);
   if (!isHasty) reply(state, context, from, message, match, null);
-  // Entries after `match` are not known to agree with the leader's log.
+  // Commit no further than `match`: later entries may differ from the leader's log.
   state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, match));
   applyCommitted(state, context);
 }
@@ -82,7 +82,7 @@ function storeEntries(
   let agreed = Math.min(entries.length, Math.max(0, log.first + 1 - from));
   if (config.bug !== 'truncate-always') {
     while (termAt(log, from + agreed) === entries[agreed]?.term) agreed++;
-    // A delayed message must not truncate the entries after its own (§5.3).
+    // If the log already has all these entries, stop: a delayed message must not truncate later ones (§5.3).
     if (agreed === entries.length) return;
   }
   const start = Math.max(from + agreed, log.first + 1);
@@ -172,7 +172,7 @@ export function onSynced(state: RaftState, context: RaftContext, record: RaftRec
   advanceReads(state, lead, context);
 }
 
-/** Advances the commit index after a replica reached `match`. Returns true if it was broadcast. */
+/** Advances the commit index after a replica's log reached `match`. Returns true if it broadcast the new index. */
 function commitUpTo(
   state: RaftState,
   lead: LeaderState,
@@ -183,7 +183,7 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // No further entries will carry the commit index, so broadcast it now.
+  // The whole log is committed, so no pending append will tell followers the commit index. Broadcast it now.
   replicate(state, lead, context, serves);
   return true;
 }

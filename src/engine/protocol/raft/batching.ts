@@ -7,7 +7,7 @@ import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
-/** Offset added to a client index to form the operation ids of batch commands, so that they collide with no other ids. */
+/** Client id offset that keeps the operation ids of batch commands distinct from all others. */
 const BATCHES = 4 * CALLERS;
 
 /** Builds a batch request. Its id derives from `first`, the oldest waiting change. */
@@ -26,7 +26,7 @@ export function createBatchingRaft(
     const { batches } = kindOf(key);
     return batches ? [{ key, ...batches }] : [];
   });
-  // All keys of a service have the same interval (checked in scenario/payment-references.ts).
+  // Validation ensures that all of a service's keys have the same batch interval.
   const { every } = batched[0]!;
   return {
     ...raft,

@@ -20,7 +20,7 @@ interface Breaker {
   /** The request admitted as a trial. Cleared when one of its calls times out. */
   readonly trial?: OperationId;
 }
-/** Immutable map of breakers by service. A service has no entry if its last call got a reply. */
+/** Circuit breakers by service. A service has no entry if its last call got a reply. */
 export type Breakers = ReadonlyMap<string, Breaker>;
 
 export const NO_BREAKERS: Breakers = new Map();
@@ -36,9 +36,7 @@ export function breakerStateOf(
   return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
 }
 
-/**
- * The circuit breaker's stored state. It remains `open` after its pause has elapsed, until a trial request is admitted.
- */
+/** The breaker's state as stored: it stays `open`, even after its pause, until a trial request is admitted. */
 export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.triesAt === null) return 'closed';
@@ -50,10 +48,7 @@ export interface AdmissionRequest {
   readonly needs: readonly string[];
 }
 
-/**
- * Returns the updated circuit breakers if they admit the request, else null. A half-open breaker admits one trial
- * request at a time; `isUnderWay` tells whether the last is still pending.
- */
+/** Returns the updated circuit breakers if they admit the request, else null. A half-open one admits a single trial. */
 export function admitThroughBreakers(
   breakers: Breakers,
   { id, needs }: AdmissionRequest,
@@ -69,7 +64,7 @@ export function admitThroughBreakers(
     isOpen(breaker, now) || (breaker.trial !== undefined && isUnderWay(breaker.trial));
   if (known.some(([, breaker]) => bars(breaker))) return null;
   if (known.length === 0) return breakers;
-  // Until the trial request gets a reply, admit no other request for another `pause`.
+  // Make this request the trial, and block others for another `pause` unless it gets a reply.
   const tried = known.map(
     ([service, one]) => [service, { ...one, triesAt: now + pause, trial: id }] as const,
   );

@@ -1,4 +1,4 @@
-/** Injectable bugs that the checkers must detect. Separate from the settings so that the page can lazy-load them. */
+/** Injectable bugs that the checkers must detect. In their own file, so that they can be lazy-loaded. */
 
 /** Well-known Raft implementation bugs. Each is a one-line deviation, off by default. */
 export const RAFT_BUGS = [
@@ -18,7 +18,7 @@ export const RAFT_BUGS = [
 ] as const;
 export type RaftBug = (typeof RAFT_BUGS)[number];
 
-/** Bugs that lose or create money in payments across services. */
+/** Injectable bugs that lose or create money in payments across services. */
 export const LEDGER_BUGS = [
   'gives-back-on-silence',
   'forgets-ids',

@@ -56,10 +56,7 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-/**
- * Returns the pending calls to `service` and the state of its circuit breaker at monotonic time `now`. Null unless
- * this replica is the leader of a service that makes calls.
- */
+/** The pending calls to `service`, and its circuit breaker's state. Null unless this replica is the calling leader. */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
   if (!state.calledIn) return null;
@@ -92,7 +89,7 @@ function afterStep(
   if (keys.length > 0) armCallTimer(state.errands, now, out);
 }
 
-/** Wraps `raft` with outbound calls. `limits`: requests admitted per second, by required service. */
+/** Wraps `raft` with calls to other services. `limits` caps the requests per second that need each service. */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,

@@ -1,7 +1,4 @@
-/**
- * Wraps Raft with a limit on changes per second. The leader declines the excess through the log, so that a retry
- * gets the same reply, even from a new leader.
- */
+/** Wraps Raft with a limit on changes per second. Declines are logged, so that a retry gets the same reply. */
 import type { KindOf } from '../../datatypes/record.ts';
 import type { Input, Micros, Protocol, Request } from '../../model.ts';
 import { takeToken } from './token-bucket.ts';

@@ -79,7 +79,7 @@ export function becomeLeader(
 ): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // A heartbeat round's id is a clock reading, which need not be near 0, so initialise the round fields to `now`.
+  // Heartbeat rounds are numbered by clock time, so they start at `now` instead of 0.
   const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),
@@ -126,7 +126,7 @@ export function onRequestVote(
   message: Message<'request-vote'>,
 ): void {
   const { config, out } = context;
-  // Leases depend on this: a replica that recently acknowledged a leader refuses to vote.
+  // A replica that recently heard from a leader refuses to vote. Leader leases are safe only because of this.
   const isSticky = config.stickyLeader && config.checkQuorum && message.term > state.term;
   const bound = !message.transfer && (config.lease > 0 || isSticky) && hearsLeader(state, context);
   if (message.term > state.term && !bound) adoptTerm(state, context, message.term);

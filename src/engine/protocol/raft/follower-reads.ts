@@ -1,7 +1,4 @@
-/**
- * Follower reads (dissertation 6.4): the leader does ReadIndex steps 1 to 3, and the follower replies once it has
- * applied the read index (step 4).
- */
+/** Follower reads (dissertation 6.4): the leader confirms a read index; the follower replies once it has applied it. */
 import type { OperationId } from '../../model.ts';
 import { ownReply } from './roles.ts';
 import type { RaftContext, RaftState } from './state.ts';

@@ -8,14 +8,14 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * At a mode switch, scales the timestamps of versions that never reached the Raft log to below 1, so that they lose to
- * all logged versions. A power of two loses no precision.
+ * At a mode switch, versions that never reached the Raft log must lose to logged ones, whose timestamps are terms (at
+ * least 1). This factor scales them below 1 without losing precision.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Returns the versions to hand to the next protocol at a mode switch: the result of applying the whole log, even
- * uncommitted entries. They are stamped (term, index), so any later write's clock timestamp wins.
+ * The versions to hand to the next protocol at a mode switch, after applying the whole log, even uncommitted entries.
+ * Their timestamps (term, index) are far below clock times, so any later write wins.
  */
 export function exportVersions(
   state: RaftState,
@@ -65,10 +65,7 @@ export function exportVersions(
   return [...versions, ...unmerged.map(aged)];
 }
 
-/**
- * For a CRDT at a mode switch: merges the value from the Raft log with this replica's earlier changes that never
- * reached the log.
- */
+/** At a mode switch, merges a CRDT's value from the Raft log with local changes that never reached the log. */
 function joinedWith(
   version: HeldVersion,
   own: HeldVersion | undefined,

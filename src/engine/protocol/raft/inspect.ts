@@ -1,4 +1,4 @@
-/** The inspector's view of a Raft replica: plain data, named as in the paper's Figure 2. */
+/** A Raft replica's state as plain data for the UI, with the names of the Raft paper's Figure 2. */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import type { ReplicaInspection } from '../record.ts';
 import { entryAt, lastIndex } from './log.ts';

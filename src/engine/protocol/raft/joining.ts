@@ -27,7 +27,6 @@ import { carries, serves } from './wire.ts';
 /** A replica's configuration, plus the versions it held at the switch, which survive crashes. */
 export interface JoiningConfig extends RaftConfig {
   readonly brings: readonly HeldVersion[];
-  /** Time of the switch to Raft. */
   readonly since: Micros;
 }
 
@@ -40,10 +39,7 @@ export interface JoiningState extends RaftState {
   leadsSince: Micros | null;
 }
 
-/**
- * Pseudo client id of the command that opens the service after a switch to Raft. It lets client sessions deduplicate
- * that command.
- */
+/** Pseudo client id of the log command that opens the service after a switch to Raft, for deduplication. */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
 
@@ -73,8 +69,8 @@ function submitVersions(state: JoiningState, context: RaftContext): void {
 }
 
 /**
- * Opens the service to requests once all replicas have submitted their pre-switch versions, or a majority has and
- * the minimum election timeout (enough for any reachable replica) has passed.
+ * After a switch to Raft, starts serving once all replicas have submitted their data, or a majority has and an election
+ * timeout has passed.
  */
 function open(state: JoiningState, context: RaftContext): void {
   const { open: isOpen, brought } = state.machine as Merging;
@@ -134,8 +130,7 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Report data from before the switch to Raft that is not in the log yet as hints that this replica holds for
-    // itself.
+    // Pre-switch data that is not in the Raft log yet is reported as hints that this replica holds for itself.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

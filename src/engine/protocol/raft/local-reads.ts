@@ -17,10 +17,7 @@ type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'w
 
 /** The leader's record of the clock times that a follower has reported, used to bound its staleness. */
 interface FollowerClock {
-  /**
-   * A clock time that the follower reported. The leader may vouch for it only after a majority confirms a heartbeat
-   * round begun after `receivedAt`.
-   */
+  /** A follower's reported clock time, which becomes usable once a majority acknowledges a later heartbeat. */
   readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmed: Micros;
   readonly mark: FreshnessMark | null;
@@ -37,7 +34,7 @@ const UNHEARD: FollowerClock = { waiting: null, confirmed: -Infinity, mark: null
 export const statesAge = ({ age, maxAge }: ReadSettings): boolean =>
   age === true || maxAge !== undefined;
 
-/** Upper bound on the staleness of the replica's data; Infinity until it has applied a `FreshnessMark`. */
+/** Upper bound on the staleness of the replica's data; Infinity if none is known yet. */
 export const ageOf = (state: object, now: Micros): Micros =>
   Math.max(0, now - (state as AgedState).freshAt);
 
@@ -52,8 +49,7 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // Send a new freshness mark only if the receiver can reach its commit index now; a learner that gets entries
-  // periodically may not.
+  // Send a new freshness mark only if the receiver may be sent the log up to `commitIndex` now.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -82,10 +78,7 @@ export function createLocalReadsRaft(
   const isRecent = (state: AgedState, { after }: Request, now: Micros): boolean =>
     ageOf(state, now) <= maxAge && !(after && isBefore(positionOf(state), after));
 
-  /**
-   * Wraps `out` to add staleness data to replies and messages. `age` is the staleness bound for a read answered in this
-   * step.
-   */
+  /** Wraps `out` to add staleness data to replies and messages. `age` is the bound to report for a read. */
   function effects(
     state: AgedState,
     now: Micros,
@@ -131,7 +124,7 @@ export function createLocalReadsRaft(
         const { request } = input;
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
-        // A client that has seen a later epoch would read the past from this epoch's leader too.
+        // Also refuse if the client has seen a newer takeover (epoch): even this replica's leader would be stale.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

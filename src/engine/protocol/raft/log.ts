@@ -19,12 +19,8 @@ export type RaftEntry =
   | { readonly term: number; readonly kind: 'command'; readonly request: Request };
 
 export interface Log {
-  /**
-   * The entries from index `first` on. The array is shared with clones, so any entries past `length` belong to a
-   * clone.
-   */
+  /** The entries from index `first` on. Shared with clones, so ignore any entries past `length`. */
   entries: RaftEntry[];
-  /** Index of the oldest retained entry. */
   first: number;
   /** The last index plus one, counting compacted entries and entry 0. */
   length: number;
@@ -62,7 +58,6 @@ export function truncateFrom(log: Log, index: number): void {
   log.length = index;
 }
 
-/** Returns up to `limit` entries starting at `from`, which must not be compacted. */
 export function entriesFrom(log: Log, from: number, limit = Infinity): readonly RaftEntry[] {
   if (from >= log.length || limit <= 0) return NO_ENTRIES;
   return log.entries.slice(from - log.first, Math.min(log.length, from + limit) - log.first);
@@ -76,7 +71,6 @@ export function firstOfTerm(log: Log, index: number): number {
   return first;
 }
 
-/** Last index at or below `index` whose entry has the given term, or -1. */
 export function lastOfTerm(log: Log, index: number, term: number): number {
   let last = Math.min(index, lastIndex(log));
   // Terms never decrease along a log, so stop at the first term that is not higher.

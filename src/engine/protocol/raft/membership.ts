@@ -10,7 +10,7 @@ import { advanceCommit, appendToLog, confirmRounds, replicate } from './replicat
 import { stepDown } from './roles.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
-/** How many entries a learner may lag when it is promoted: about one message's worth. */
+/** A learner is promoted to voter only if it lags by at most this many entries (about one message). */
 const MAX_LEARNER_LAG = 64;
 
 type Members = readonly ReplicaId[];
@@ -29,7 +29,7 @@ export function configurationAt({ log, settled }: RaftState, index: number): Con
   return settled;
 }
 
-/** Updates the configuration after the log changed from index `from` on, which may have truncated it. */
+/** Recomputes the voter configuration after the log was appended to or truncated at index `from`. */
 export function onStored(state: RaftState, from: number): void {
   const { log, configuration } = state;
   if (configuration.index >= from) state.configuration = configurationAt(state, lastIndex(log));
@@ -55,8 +55,8 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * If the leader is the only voter, confirms its heartbeat rounds at once, so that silent learners cannot make it step
- * down. Skipped for single-replica services, to keep their saved runs reproducible.
+ * A leader that is the only voter confirms its own heartbeats, so that silent learners cannot depose it. Skipped for
+ * single-replica services, to keep their saved runs reproducible.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
@@ -94,11 +94,9 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Skip a membership request that is outdated or already fulfilled, but keep it: if this leader is stale, it may only
-  // seem fulfilled.
+  // Skip an outdated or fulfilled membership request, but keep it, since this leader's view may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
-  // Fix for the known bug in dissertation 4.1, where two leaders make changes unaware of each other: a leader must
-  // first commit an entry in its own term.
+  // A leader must commit an entry in its own term before changing voters (fixes the bug in dissertation 4.1).
   const ownTerm = termAt(state.log, commitIndex) === state.term;
   if (!ownTerm && bug !== 'membership-before-own-term-commit') return;
   if (!wanted.members.every((id) => members.includes(id) || isNear(state, lead, id))) return;

@@ -23,10 +23,7 @@ import type {
 } from '../../model.ts';
 import { majority } from './state.ts';
 
-/**
- * A log command, after a switch to Raft, that submits a replica's pre-switch versions or opens the service to
- * requests. Its `op` is a placeholder.
- */
+/** A log command after a switch to Raft: submits a replica's earlier data, or opens the service. `op` is unused. */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';
 }
@@ -36,10 +33,7 @@ export interface Merging {
   /** The replicas that have submitted their pre-switch versions. */
   brought: readonly ReplicaId[];
   open: boolean;
-  /**
-   * By key: the newest version that replicas brought from before the switch to Raft. For a CRDT, it tracks all merged
-   * changes.
-   */
+  /** By key: the newest version from before the switch to Raft, or for a CRDT the merge of all of them. */
   readonly merged: Map<Key, HeldVersion>;
 }
 
@@ -53,10 +47,7 @@ export const isMerge = (request: Request): request is MergeRequest => 'merge' in
 /** Last write wins, as in the protocol that made these versions. */
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
-/**
- * Wraps `machine` so that its initial state is merged from the replicas' pre-switch versions. It serves requests
- * only after a majority of `voters` has submitted theirs.
- */
+/** Wraps `machine` to start from the replicas' pre-switch data, once a majority of `voters` has submitted it. */
 export function createMerging<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],
@@ -96,10 +87,7 @@ export function createMerging<S extends object>(
     state.merged.set(key, version);
   };
 
-  /**
-   * The reply to requests that arrive before the pre-switch data is merged. A definite failure, since nothing was
-   * applied.
-   */
+  /** The definite failure returned to requests that arrive before the pre-switch data is merged. */
   const refusal = ({ brought }: Merging): Reply => {
     const have = voters.filter((id) => brought.includes(id)).length;
     const gathered = { have, of: voters.length, need };

@@ -36,21 +36,14 @@ export interface Snapshot {
   /** The entry at `index`, needed for the consistency check of the next append. */
   readonly last: RaftEntry;
   readonly configuration: Configuration;
-  /** The result of the state machine's `snapshot`. */
   readonly machine: unknown;
   readonly sessions: readonly (readonly [ClientId, RaftSession])[];
   readonly epoch: number;
-  /**
-   * The client operation id of each compacted log entry (0 if none), in chunks shared between snapshots. Used only by
-   * metrics.
-   */
+  /** The operation id of each compacted entry (0 if none), for metrics. Snapshots share the chunks. */
   readonly operations: readonly (readonly OperationId[])[];
 }
 
-/**
- * Staleness bound: every write acknowledged before `time` (on the receiver's monotonic clock) is at or below log
- * `index`.
- */
+/** Certifies that the log up to `index` has every write acknowledged before `time` (on the receiver's clock). */
 export interface FreshnessMark {
   readonly time: Micros;
   readonly index: number;
@@ -59,7 +52,6 @@ export interface FreshnessMark {
 /** A Raft message plus its sender's epoch, which identifies the last forced takeover and is absent before any. */
 export type RaftMessage = RaftPayload & { readonly epoch?: number };
 
-/** A Raft message. `serves` is the client operation that caused it (0 if none); Raft's logic ignores it. */
 type RaftPayload =
   | {
       readonly kind: 'request-vote';
@@ -114,10 +106,7 @@ type RaftPayload =
         /** First index of the conflicting term, or one past the end of the log. */
         readonly conflictIndex: number;
       };
-      /**
-       * True if the request had entries. The reply is then classed as an acknowledgement (`answer`) instead of a
-       * heartbeat (`beat`).
-       */
+      /** True if the request had entries, so that this reply is not classed as a heartbeat. */
       readonly copied: boolean;
       /** The sender's monotonic time, included if reads report a staleness bound (local-reads.ts). */
       readonly time?: Micros;
@@ -130,7 +119,7 @@ type RaftPayload =
       readonly round: number;
       readonly snapshot: Snapshot;
       readonly ids: readonly VersionId[];
-      /** Set if the snapshot tells the receiver to abandon its log and join the sender's, after a forced takeover. */
+      /** Set after a forced takeover: the receiver must discard its log and adopt this snapshot. */
       readonly invitation?: true;
       readonly serves: OperationId;
     }
@@ -147,7 +136,7 @@ export type RaftRecord =
   | { readonly kind: 'entries'; readonly from: number; readonly entries: readonly RaftEntry[] }
   | { readonly kind: 'truncated'; readonly from: number }
   | {
-      /** The replica's whole persistent state. All earlier records are dropped. */
+      /** A journal record of the replica's whole persistent state, which replaces all earlier records. */
       readonly kind: 'snapshot';
       readonly term: number;
       readonly votedFor: ReplicaId | null;
@@ -158,9 +147,9 @@ export type RaftRecord =
     };
 
 /**
- * `election`: a follower heard from no leader, or a leader from no majority. `gather`: ends the wait of requests
- * that found no leader. `call`: an outbound call is due for a retry. `request`: a queued request reached
- * `requestTimeout`. `ship`: a learner's next entries are due.
+ * `election`: no word from a leader (or, on a leader, from a majority). `gather`: requests stop waiting for a leader.
+ * `call`: an outbound call is due for a retry. `request`: a queued request times out. `ship`: a learner's next entries
+ * are due.
  */
 export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call' | 'batch' | 'request' | 'ship';
 
@@ -227,10 +216,7 @@ export type RaftNote =
   | { readonly kind: 'refused'; readonly id: OperationId; readonly why: Why }
   | { readonly kind: 'duplicate-answered'; readonly id: OperationId };
 
-/**
- * Fields of the events about a call to another service. `id` is the client operation; `callee` is the called
- * service.
- */
+/** Common fields of events about a call to another service. `id` is the client operation behind the call. */
 interface AboutCall {
   readonly id: OperationId;
   readonly call: OperationId;
@@ -253,7 +239,7 @@ export const CALL_NOTES = [
   'breaker',
 ] as const satisfies readonly CallNote['kind'][];
 
-/** All kinds of event that Raft reports. A test checks that each occurs in a golden trace. */
+/** All kinds of event that Raft reports. A test checks that each occurs in a recorded trace. */
 export const RAFT_NOTES = [
   'became-pre-candidate',
   'became-candidate',

@@ -5,7 +5,7 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: Call;
-  /** The key whose state requires the call. */
+  /** The key whose data type requested this call. */
   readonly by: Key;
   readonly since: Micros;
   readonly attempts: number;
@@ -76,7 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment's new stage makes the same call, so restart its backoff and timeout, but keep counting attempts.
+      // The payment's next stage reuses this call: restart its backoff and timeout, but keep the attempt count.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -102,8 +102,7 @@ export function retryCallSoon(
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // A retry after a refusal should not lengthen the backoff, so undo one step of it. Clamp at 0, as several attempts
-  // may be refused at once.
+  // Undo one backoff step, since a refusal should not lengthen the backoff. Repeated refusals stop at 0.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,
@@ -119,7 +118,7 @@ export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out
   else out.cancelTimer('call');
 }
 
-/** Builds the log command that reports a call's result to its key. Its id differs from all operation and call ids. */
+/** Builds the log command that delivers a call's result to the key that made the call. */
 export function callResultCommand(
   { call, by }: OutboundCall,
   answer: Returned,

@@ -1,4 +1,4 @@
-/** The minimum needed to run Raft. This is the only protocol code in the page's initial bundle. */
+/** The minimum needed to run Raft: the only protocol code in the app's initial bundle. */
 import { replicasOn } from '../record.ts';
 import type { ProtocolSetup, RunningRecord } from '../record.ts';
 import { createRegisters, writerOf } from '../state-machine/register.ts';
@@ -26,10 +26,7 @@ const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
   return setup.hosts.map(() => config);
 };
 
-/**
- * The parts of Raft's `ProtocolRecord` that are needed to run a service. Without `extension`, there are no
- * snapshots or membership changes.
- */
+/** Raft's `RunningRecord`. Without `extension`, there are no snapshots or membership changes. */
 export const runningRaft = (
   extension: Extension | null,
   replicaConfigs = identicalConfigs,

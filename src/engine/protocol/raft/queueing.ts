@@ -70,10 +70,7 @@ function expire(state: QueueingState, now: Micros, out: Out<RaftTypes>): void {
   armTimer(state, now, out);
 }
 
-/**
- * Removes from the queue and returns the requests to retry: those that definitely failed under a previous leader
- * or term.
- */
+/** Dequeues the requests to retry: those that definitely failed under an earlier leader or term. */
 function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] {
   const requests: Request[] = [];
   if (leader === null) return requests;

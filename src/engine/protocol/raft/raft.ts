@@ -68,8 +68,7 @@ function onStarted(state: RaftState, context: RaftContext): void {
     context.out.persist({ kind: 'entries', from: 0, entries: state.log.entries.slice() });
     if (context.config.past) return resumeElectionTimer(context, context.config.past.elapsed);
   } else {
-    // After a restart, assume a leader was just acknowledged, so that this replica cannot vote while that leader's
-    // lease may be valid.
+    // After a restart, act as if a leader was just heard, so as not to vote while its lease may still be valid.
     state.heardAt = context.now;
   }
   resetElectionTimer(context);

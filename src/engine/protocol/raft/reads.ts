@@ -16,8 +16,7 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // Do not delegate the read to a learner that gets entries only periodically: it would have to wait for its next
-  // batch.
+  // The leader answers for a learner that gets entries only periodically, which would otherwise have to wait.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).

@@ -23,7 +23,7 @@ import type { RaftState, RaftTypes } from './state.ts';
 import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** Number of elections to allow time for. The chance that this many in a row all fail is one in a million. */
+/** The convergence time allows for this many elections. All of them fail only once in a million. */
 const ELECTIONS = 8;
 
 const registersFor = ({ initial, kindOf, hosts }: ProtocolSetup, since: Micros) =>

@@ -8,16 +8,12 @@ import type { RaftContext, LeaderState, ReplicationProgress, RaftState } from '.
 /** Maximum entries per message. The rest follow after the acknowledgement. */
 const BATCH = 64;
 
-/** The id of the first client operation among `entries`, or 0. */
 export function firstOperation(entries: readonly RaftEntry[]): OperationId {
   for (const entry of entries) if (entry.kind === 'command') return entry.request.id;
   return 0;
 }
 
-/**
- * True if a slow fsync silences the leader, as in etcd, which sends and syncs in one loop. Simplification: a sync
- * shorter than a heartbeat delays nothing.
- */
+/** True while a slow fsync blocks the leader from sending, as in etcd. Syncs shorter than a heartbeat are ignored. */
 const isStalled = ({ syncingSince }: LeaderState, { config, now }: RaftContext): boolean =>
   config.diskStallsLeader && syncingSince !== null && now - syncingSince > config.heartbeat;
 
@@ -61,8 +57,8 @@ export function sendAppend(
 }
 
 /**
- * Starts a heartbeat round. A majority's acknowledgements prove that this replica was still leader when the round
- * began. The round's id is the leader's clock time, made unique, so it also gives the round's age.
+ * Starts a heartbeat round. Once a majority acknowledges it, this replica is known to have led when it began. The
+ * round's id is its start time, made unique.
  */
 export function startRound(
   state: RaftState,
@@ -90,10 +86,7 @@ export function replicate(
   }
 }
 
-/**
- * Appends to the leader's log. Followers get the entry while the leader's disk is still writing it (dissertation
- * 10.2.1), saving one disk latency. The leader's own entry counts once it is synced.
- */
+/** Appends to the leader's log, writing to disk in parallel with replication (dissertation 10.2.1). */
 export function appendToLog(
   state: RaftState,
   lead: LeaderState,
@@ -180,8 +173,7 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // Count the timeout from when the heartbeat round began, not from its acknowledgement, so that a partition in
-  // between cannot extend the leadership.
+  // Time out from the heartbeat's send time, not its acknowledgement, so that delays cannot extend the leadership.
   const limit = config.electionTimeoutMax;
   // Cap the wait, so that a clock that was set back cannot prolong the leadership.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));

@@ -18,7 +18,7 @@ export function answer(
   else out.send(origin, { kind: 'forward-reply', id, reply });
 }
 
-/** Marks a reply as served by this replica. Avoids a spread, which gives each copy its own V8 shape. */
+/** Marks a reply as served by this replica. `Object.assign` keeps V8 object shapes stable; a spread would not. */
 export const ownReply = ({ self }: RaftState, reply: Reply): Reply =>
   Object.assign({}, reply, { answeredBy: [self] });
 
@@ -32,10 +32,7 @@ export function resumeElectionTimer({ config, out }: RaftContext, elapsed: Micro
   out.setTimer('election', Math.max(1, min - elapsed), Math.max(1, max - elapsed));
 }
 
-/**
- * Ends the requests forwarded to any replica but `leader`. Writes become unknown, since they may have been
- * appended; reads fail.
- */
+/** Ends requests forwarded to a former leader: reads fail, and writes become `unknown` as they may be logged. */
 export function abandonForwarded(
   state: RaftState,
   { out }: RaftContext,

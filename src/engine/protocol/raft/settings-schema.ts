@@ -57,21 +57,17 @@ export interface RaftScenarioSettings {
   members?: string[];
   /** How voters are changed: all at once by joint consensus, or one at a time. */
   membership?: 'joint' | 'single-server';
-  /**
-   * Circuit breaker for outbound calls: after `after` consecutive timeouts of a service, requests that need it are
-   * refused for `pause`. Absent means no breaker.
-   */
+  /** Circuit breaker: `after` consecutive timeouts of a service block the requests that need it for `pause`. */
   breaker?: { after: number; pause: Micros };
-  /** Requests admitted per second, by the name of the service that they need. */
+  /** By called service: how many requests that need it are admitted per second. */
   limits?: Record<string, number>;
   /** For a bank: the debits and credits it accepts per second, beyond which it declines. Absent means unlimited. */
   capacity?: number;
-  /** An injected bug. */
   bug?: RaftBug | LedgerBug;
 }
 
 export interface RaftStart {
-  /** The current term, with no vote cast. At least the last entry's term, which is the default. */
+  /** The replica's initial term. Defaults to the last log entry's term, and must not be lower. */
   term?: number;
   /** Terms of the no-op entries from index 1 on. Must be non-decreasing. */
   log?: number[];
@@ -132,7 +128,7 @@ export function checkRaft(
   const { electionTimeoutMin, electionTimeoutMax } = raftConfig([], settings);
   const { elapsed, members, shipEvery = {}, start = {} } = settings as RaftScenarioSettings;
   const problem =
-    // Compare after applying defaults, since only one of the two may be set.
+    // Compare with defaults filled in, since a scenario may set just one of the two timeouts.
     ordered(electionTimeoutMin, electionTimeoutMax, path, [
       'electionTimeoutMin',
       'electionTimeoutMax',

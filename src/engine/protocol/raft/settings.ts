@@ -34,7 +34,6 @@ export interface RaftSettings {
   /** The initial voters. Default: all replicas. */
   voters?: readonly ReplicaId[];
   membership?: Membership;
-  /** Circuit breaker for calls to other services. */
   breaker?: BreakerSettings;
   bug?: RaftBug | LedgerBug;
 }
@@ -71,21 +70,17 @@ export interface RaftConfig {
   readonly past?: RaftInitialState;
   /** By replica: the interval at which log entries are sent to it while it is a learner; 0 means immediately. */
   readonly shipEvery?: readonly Micros[];
-  /** Circuit breaker for calls to other services. Absent means none. */
   readonly breaker?: BreakerSettings;
   readonly bug?: RaftBug | LedgerBug;
 }
 
-/** Default number of applied entries before a snapshot, as in etcd. Ten clients write fewer in an hour. */
+/** Default number of applied entries before a snapshot, as in etcd up to v3.5. */
 const SNAPSHOT_AFTER = 100_000;
 
 /** Default drift bound in µs per second: 1%, a hundred times that of a quartz clock. */
 export const DRIFT_BOUND = 10_000;
 
-/**
- * The lease duration: the minimum election timeout, shortened for the worst case of a slow leader clock and fast
- * follower clocks (dissertation 6.4.1).
- */
+/** The lease duration: the minimum election timeout, shortened for worst-case clock drift (dissertation 6.4.1). */
 function leaseOf({ reads, bug, driftBound = DRIFT_BOUND }: RaftSettings, timeout: Micros): Micros {
   if (reads !== 'lease') return 0;
   if (bug === 'lease-with-drifting-clock') return timeout;

@@ -16,10 +16,7 @@ import type { RaftContext, LeaderState, RaftState } from './state.ts';
 export const operationOf = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
-/**
- * The client operation id of each log entry up to `index`. Stored in chunks, so that successive snapshots share most of
- * them.
- */
+/** The operation id of each log entry up to `index`, in chunks that successive snapshots share. */
 export function operationsUpTo(
   { compacted, log }: RaftState,
   index: number,
@@ -66,8 +63,8 @@ function persistSnapshot(
 }
 
 /**
- * Compacts the older half of a long log, keeping the rest for slightly lagging followers (as in etcd). Does not
- * wait for the disk, which keeps the entries until it has the snapshot.
+ * Compacts the older half of a long log, keeping the rest for lagging followers (as in etcd). No sync is needed: the
+ * disk keeps the old entries until it has the snapshot.
  */
 export function compact(state: RaftState, context: RaftContext): void {
   const { log, lastApplied } = state;
@@ -84,10 +81,7 @@ export function compact(state: RaftState, context: RaftContext): void {
   persistSnapshot(state, context, snapshot, false);
 }
 
-/**
- * Sends a snapshot and assumes that it arrives. If it does not, or a heartbeat overtakes it, the follower rejects
- * the next append and the snapshot is resent.
- */
+/** Sends a snapshot without awaiting a reply. If it is lost, the follower rejects the next append and it is resent. */
 export function sendSnapshot(
   state: RaftState,
   lead: LeaderState,
@@ -143,15 +137,13 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Explicitly reject a snapshot from an old term: its sender may lead the current term by the time the reply
-    // arrives, and must not count it as a success.
+    // Reject a snapshot from an old term explicitly, or its sender, if re-elected, could take the reply for success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,
   });
 }
 
-/** Replaces the log and the applied state with `snapshot`. */
 export function install(state: RaftState, context: RaftContext, snapshot: Snapshot): void {
   const { index, last, configuration, machine, sessions } = snapshot;
   Object.assign(state.log, { entries: [last], first: index, length: index + 1 });

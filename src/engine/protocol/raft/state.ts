@@ -40,12 +40,11 @@ export interface ReplicationProgress {
   pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
 }
 
-/** A leadership transfer in progress (transfer.ts). */
 export interface Transfer extends MembershipRequest {
   readonly to: ReplicaId;
-  /** The heartbeat round that the target must acknowledge first. */
+  /** The heartbeat round that the new leader must acknowledge before the transfer proceeds. */
   readonly round: Round;
-  /** The transfer waits for the target's reply, then for the voter change, then for pending requests. */
+  /** `checking`: awaits the target's reply. `voters`: awaits the voter change. `draining`: awaits pending requests. */
   readonly phase: 'checking' | 'voters' | 'draining';
   /** Deadline of the current phase, after which the transfer is aborted. */
   readonly until: Micros;
@@ -69,7 +68,7 @@ export interface LeaderState {
   /** The newest heartbeat round acknowledged by a majority. */
   confirmed: Round;
   reads: PendingRead[];
-  /** The last log entry as a one-element list, shared by the journal and all up-to-date followers. */
+  /** The last log entry as a one-element array, which the journal and messages reuse to avoid allocations. */
   newest: readonly RaftEntry[];
   /** When the current wait for an fsync began; null if the whole log is on disk. */
   syncingSince: Micros | null;
@@ -104,17 +103,17 @@ export interface RaftState {
   readonly members: readonly ReplicaId[];
   /** The latest configuration in the log, committed or not (dissertation 4.1). */
   configuration: Configuration;
-  /** The configuration at the last snapshot, restored if later ones are truncated. */
+  /** The configuration at the last snapshot. It applies again if later configuration entries are truncated. */
   settled: Configuration;
   /** The operator's latest membership request. Not persisted. */
   wanted: MembershipRequest | null;
-  /** Identifies the takeover from which this log descends; 0 if there was none (takeover.ts). */
+  /** Identifies the latest forced takeover in this log's history; 0 if there was none (takeover.ts). */
   epoch: number;
-  /** True while a delayed forced takeover waits to make this replica leader. */
+  /** True during the delay between a forced takeover and this replica becoming leader. */
   opening: boolean;
   /** When each replica that missed the latest forced takeover (`epoch`) was last sent a snapshot. */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
-  /** The operations in the last snapshot. */
+  /** The operation ids of the log entries that the last snapshot replaced. */
   compacted: Snapshot['operations'];
   /** True if the journal was empty at boot. */
   readonly fresh: boolean;
@@ -148,11 +147,11 @@ export interface RaftTypes {
   Note: RaftNote | CallNote;
 }
 
-/** Hooks for Raft features that few runs need (extension.ts), so that the page can lazy-load them. */
+/** Hooks for rarely needed Raft features (extension.ts), which are lazy-loaded. */
 export interface Extension {
   /** Returns the effect sink (`out`) for Raft to use while it handles `input`, possibly wrapped. */
   out(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
-  /** Returns true if it has processed the input, so that Raft must not. */
+  /** Returns true if the extension has handled the input, so core Raft must skip it. */
   handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;
   readonly branches: Branches<RaftTypes>;
   begin(state: RaftState, context: RaftContext): void;
@@ -165,7 +164,6 @@ export interface Extension {
   sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
 }
 
-/** What every Raft handler gets besides the state. `now` is the monotonic clock. */
 export interface RaftContext {
   readonly config: RaftConfig;
   readonly extension: Extension | null;
@@ -178,10 +176,7 @@ export const FOLLOWER: RaftRole = { kind: 'follower' };
 
 export const majority = ({ length }: readonly unknown[]): number => Math.floor(length / 2) + 1;
 
-/**
- * Counts the reached voters against a majority of the whole configuration (§5.2). During joint consensus, reports
- * the group with the larger shortfall.
- */
+/** Counts the voters reached and the majority needed (§5.2). In joint consensus, uses the group missing more votes. */
 export function gathered(
   { configuration }: RaftState,
   reached: (id: ReplicaId) => boolean,
@@ -207,11 +202,10 @@ export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: 
   return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= last);
 }
 
-/** The sequence number that supersedes every membership request of which this replica knows. */
+/** A sequence number above that of every membership request this replica knows. */
 export const nextOrder = ({ configuration, wanted }: RaftState): number =>
   Math.max(configuration.order, wanted?.order ?? 0) + 1;
 
-/** The vote to persist; always null with the injected bug `vote-not-persisted`. */
 export const writtenVote = ({ votedFor }: RaftState, { bug }: RaftConfig): ReplicaId | null =>
   bug === 'vote-not-persisted' ? null : votedFor;
 

@@ -47,13 +47,12 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
   loseLeader(state, context);
 }
 
-/** More than the number of times that a leader can go on alone in one run. */
+/** Upper bound on how often a sitting leader can force a change of voters in one run. */
 const CONTINUATIONS = 2 ** 20;
 
 /**
- * An epoch packs three numbers, which compare in this order: the takeovers in its ancestry, how often the leader has
- * gone on alone since the last of them, and the replica's id. As in a Paxos ballot, the id breaks ties and no clock
- * has a say.
+ * The epoch of a new forced takeover. Epochs compare by number of takeovers, then by number of voter changes that a
+ * sitting leader has forced since (`yields`), then by replica id to break ties.
  */
 function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: Takeover): number {
   const known = Math.floor(Math.max(epoch, after) / members.length);
@@ -61,7 +60,7 @@ function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: T
   return next * members.length + self;
 }
 
-/** A leader that takes over without a delay stays in office, and answers the requests that were waiting. */
+/** Performs a forced takeover. If the replica already leads and there is no delay, it stays leader. */
 export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
   const { members, delay, order = nextOrder(state) } = takeover;
   const { log } = state;
@@ -82,14 +81,13 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` replaces the state machine's state. Keep the old object, whose list of changed keys has not been read
-  // yet.
+  // Keep the state machine object that `install` replaces: its list of changed keys has not been read yet.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
   if (state.role.kind === 'leader') {
     startRound(state, state.role, context);
-    // If it is now the only voter, no reply will come to release the reads that were waiting.
+    // If this leader is now the only voter, no acknowledgement will arrive, so release waiting reads here.
     confirmRounds(state, state.role, context);
     advanceReads(state, state.role, context);
     abortTransfer(state, state.role, context);
@@ -99,9 +97,7 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   } else open(state, context);
 }
 
-/**
- * Makes this replica leader after its forced takeover. No election is needed, since it is still alone in the new epoch.
- */
+/** Makes this replica leader after its forced takeover, without an election. */
 export function open(state: RaftState, context: RaftContext): void {
   state.opening = false;
   state.term++;
@@ -136,10 +132,7 @@ function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   out.send(to, { ...snapshotMessage(state, context, snapshot, 0), invitation: true });
 }
 
-/**
- * Handles a message whose sender and receiver disagree on the latest forced takeover (epoch). Returns false if Raft
- * should process it as usual.
- */
+/** Handles a message from a replica in another takeover epoch. Returns false if Raft should process it as usual. */
 export function crossesEpochs(
   state: RaftState,
   context: RaftContext,
@@ -153,8 +146,7 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // A snapshot sent after a forced takeover may come from a non-leader, so do not let Raft treat its sender as the
-    // leader.
+    // An invitation snapshot may come from a non-leader, so keep Raft from taking its sender for the leader.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;

@@ -11,7 +11,6 @@ export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micro
   return next - now > SECOND ? null : next;
 }
 
-/** Immutable map of token buckets by service. */
 export type Buckets = ReadonlyMap<string, Micros>;
 export const FULL: Buckets = new Map();
 

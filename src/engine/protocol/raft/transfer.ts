@@ -38,7 +38,7 @@ export function abortTransfer(state: RaftState, lead: LeaderState, context: Raft
   learnLeader(state, context, state.self);
 }
 
-/** Returns the leadership transfer in its next phase, if the current phase is complete. */
+/** Returns the leadership transfer, advanced to its next phase if the current one is complete. */
 function advanced(
   state: RaftState,
   lead: LeaderState,
@@ -49,7 +49,7 @@ function advanced(
   const { groups, index } = state.configuration;
   const isInForce = groups.length === 1 && isSameSet(groups[0]!, members);
   if (phase === 'checking') {
-    // Change nothing until the target and all new voters reply, so an unreachable one does no harm.
+    // Wait until the target and all new voters have caught up, so that an unreachable one cannot block the cluster.
     const needed = members.filter((id) => id === to || !groups.at(-1)!.includes(id));
     const isReady = (id: ReplicaId): boolean =>
       lead.progress[id]!.acked >= round && isNear(state, lead, id);
@@ -88,10 +88,7 @@ export function holdForSuccessor(
   if (held.size === 1) out.setTimer('gather', config.gather, config.gather);
 }
 
-/**
- * Keeps waiting for requests forwarded to the old leader during a leadership transfer: it will answer each or send it
- * back.
- */
+/** In a leadership transfer, keeps waiting for requests forwarded to the old leader, which answers or returns each. */
 export function keepForwarded({ forwarded }: RaftState): void {
   for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });
 }

@@ -3,7 +3,7 @@ import type { UpstreamDefault } from '../record.ts';
 
 export const RAFT_UPSTREAM_DEFAULTS = [
   {
-    // etcd.io/docs/v3.6/tuning. raft.go randomizes between one and two election timeouts.
+    // etcd randomizes its election timeout between 1x and 2x the setting (raft.go; etcd.io/docs/v3.6/tuning).
     id: 'election',
     modes: ['cp'],
     whose: 'etcd',
@@ -22,7 +22,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { reads: 'follower' } },
   },
   {
-    // etcd.io/docs/v3.6/op-guide/configuration, --snapshot-count. It was 100,000 up to v3.5.
+    // etcd's default `--snapshot-count` was 100,000 up to v3.5 (etcd.io/docs/v3.6/op-guide/configuration).
     id: 'snapshots',
     modes: ['cp'],
     whose: 'etcd',
@@ -30,7 +30,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { snapshotAfter: 10_000 } },
   },
   {
-    // etcd config.go, ReqTimeout: 5 s plus two election timeouts.
+    // etcd's request timeout is 5 s plus two election timeouts (config.go, ReqTimeout).
     id: 'leaderless',
     modes: ['cp'],
     whose: 'etcd',
@@ -46,7 +46,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { stickyLeader: true } },
   },
   {
-    // etcdserver/raft.go, start: a single loop sends ready messages and then writes to disk.
+    // etcd sends messages and writes to disk in one loop, so a slow disk stalls it (etcdserver/raft.go, start).
     id: 'disk',
     modes: ['cp'],
     whose: 'etcd',

@@ -37,7 +37,7 @@ export function messageClass(message: RaftMessage): MessageClass {
   }
 }
 
-/** Heartbeats and votes bypass the host's queue, or load alone would depose leaders. */
+/** A message's processing time. Heartbeats and votes skip the host's queue, or load alone would depose leaders. */
 export function serviceMicros(message: RaftMessage, unit: Micros): Micros {
   const kind = messageClass(message);
   return kind === 'beat' || kind === 'vote' ? 0 : unit;
@@ -50,14 +50,10 @@ export function refusal(message: RaftMessage): RaftMessage | null {
   return { kind: 'forward-reply', id: message.request.id, reply };
 }
 
-/**
- * True for messages that must not be duplicated: one copy of a forwarded request could be refused while the other is
- * applied.
- */
+/** True for messages that the network must not duplicate: one copy could be refused while the other is applied. */
 export const once = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
 
-/** The versions that a message carries. Only log entries and snapshots carry any. */
 export function carries(message: RaftMessage): readonly VersionId[] {
   if (message.kind === 'install-snapshot') return message.ids;
   if (message.kind !== 'append-entries' || message.entries.length === 0) return NO_VERSIONS;
@@ -90,7 +86,7 @@ export function serves(message: RaftMessage): OperationId {
   }
 }
 
-/** The numbers to hash into the trace, as a fast path for the message kinds that make up 90% of traffic. */
+/** The fields to hash into the run's trace, as a fast path for common messages; null for the others. */
 export function numbers(message: RaftMessage): readonly number[] | null {
   if (message.kind === 'append-entries') {
     const { term, prevLogIndex, prevLogTerm, leaderCommit, round } = message;

@@ -27,11 +27,11 @@ export interface Transaction {
   readonly request: Request;
 }
 
-/** A replica whose mempool holds this many requests takes no more, so that a long partition cannot exhaust memory. */
+/** Mempool size limit, so that a long partition cannot exhaust memory. */
 export const MEMPOOL_MAX = 1000;
 export const MEMPOOL_FULL: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
 
-/** Returns false if the mempool is full and does not hold the request already. */
+/** Adds a request to the mempool. Returns false if there was no room for it. */
 export function admit(mempool: Map<OperationId, Request>, request: Request): boolean {
   if (mempool.size < MEMPOOL_MAX) mempool.set(request.id, request);
   return mempool.has(request.id);
@@ -61,7 +61,7 @@ export interface InspectedBlock extends Omit<LedgerBlock, 'requests'> {
 export interface ChainInspection extends ReplicaInspection {
   /** The newest blocks of the replica's chain, newest first. */
   readonly blocks: readonly InspectedBlock[];
-  /** The number of requests that wait for a block. */
+  /** The number of requests waiting to be included in a block. */
   readonly mempool: number;
 }
 
@@ -80,10 +80,7 @@ export function inspectChain(
   return { blocks, mempool, operations };
 }
 
-/**
- * Exposes a blockchain replica's wallets to the metrics, as of its last confirmed block. Versions are ranked by block
- * height, so the longest chain counts as newest.
- */
+/** Exposes a replica's confirmed wallet balances to the metrics. A higher block counts as a newer version. */
 export function walletsView<T extends ProtocolTypes>(
   confirmedIn: (state: T['State']) => Applied,
   replicasIn: (state: T['State']) => readonly ReplicaId[],
@@ -113,7 +110,7 @@ export function walletsView<T extends ProtocolTypes>(
 
 export const allReplicas = ({ hosts }: ProtocolSetup): readonly ReplicaId[] => [...hosts.keys()];
 
-/** Rejects non-wallet data on a blockchain: other data types need merging, or a leader to call services. */
+/** Rejects data types other than wallets, which need features that the blockchain protocols lack. */
 export function checkWalletsOnly(
   { initial, kindOf }: ProtocolSetup,
   service: string,
@@ -122,10 +119,7 @@ export function checkWalletsOnly(
   return isWallets ? null : fieldConflict(`${service}.mode`, 'wallets-only', `${service}.keys`);
 }
 
-/**
- * The wallet versions that a blockchain hands to the next protocol at a mode switch. Their timestamps are tiny, so any
- * later write wins.
- */
+/** The wallet versions to hand over at a mode switch, given tiny timestamps so that any later write wins. */
 export const writtenVersions = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
   versions
     .filter(({ value }) => value.id !== INITIAL)

@@ -1,7 +1,4 @@
-/**
- * State of registers whose data type stores each operation's result (`Kind.told`). A retry is answered from that stored
- * result, so no client session is needed.
- */
+/** A state machine for data types that store each operation's result, so retries need no client session. */
 import type { KindOf } from '../../datatypes/record.ts';
 import type { Change, Key, Reply, Request, StateMachine } from '../../model.ts';
 

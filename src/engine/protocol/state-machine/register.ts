@@ -30,7 +30,7 @@ export interface RegisterMachineState {
 
 interface ApplyContext {
   readonly kindOf: KindOf;
-  /** The writer id to which changes are attributed. */
+  /** The replica id under which CRDT changes are recorded. */
   readonly replica: ReplicaId;
 }
 
@@ -63,10 +63,7 @@ function outcomeOf(
 /** Upper bound on Raft terms, used to pack a time and a term into one safe integer. */
 const TERMS = 2 ** 16;
 
-/**
- * The replica id under which a Raft log started at `since` records CRDT changes; it collides with no real replica's.
- * The term is added, so that each leader has its own id.
- */
+/** A unique pseudo replica id for the CRDT changes of a Raft log started at `since`. Each leader adds its term. */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
 function applyOperation(
@@ -136,7 +133,6 @@ function cachedApply(
   };
 }
 
-/** Creates one register per key with the given initial values. For `writer`, see `writerOf`. */
 export function createRegisters(
   initial: Readonly<Record<Key, number>>,
   kindOf: KindOf = allWallets,
@@ -152,8 +148,7 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // Client sessions need requests in order, but a multi-step payment's calls arrive in any order, so the data type
-    // deduplicates them itself.
+    // True if the data type deduplicates the request itself. Client sessions cannot, as calls arrive out of order.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

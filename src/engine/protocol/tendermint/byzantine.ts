@@ -1,6 +1,6 @@
 /**
- * A Byzantine replica that equivocates. It follows the decided blocks like any other, but keeps its real votes to
- * itself, ignores its lock and passes nothing on. The setting `equivocation` chooses what it sends in their place.
+ * A Byzantine replica that equivocates: it sends conflicting proposals and votes, ignores its lock and relays nothing.
+ * The `equivocation` setting selects its strategy.
  */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { ReplicaId } from '../../model.ts';
@@ -9,15 +9,15 @@ import { blockOf, proposalsIn, sealed } from './state.ts';
 import type { TendermintConfig, TendermintOut, TendermintState } from './state.ts';
 
 interface Equivocation {
-  /** The proposals that replica `to` gets in place of the real one. */
+  /** The proposals to send to replica `to` instead of the real one. */
   proposals(state: TendermintState, real: BlockProposal, to: ReplicaId): BlockProposal[];
-  /** The votes that a correct replica gets in answer to its own. */
+  /** The votes to send back to a correct replica that cast the vote `heard`. */
   votes(state: TendermintState, heard: Vote): Vote[];
 }
 
 /**
- * Tells each replica what it wants to hear. One half of them gets a block of the waiting requests, and the other a
- * block without the first of these. At every third height that block repeats an old request.
+ * Proposes different blocks to the two halves of the replicas, and echoes every vote back to its sender. At every third
+ * height, one of the blocks replays old requests.
  */
 const split: Equivocation = {
   proposals(state, real, to) {
@@ -30,14 +30,11 @@ const split: Equivocation = {
   votes: ({ self }, heard) => [{ ...heard, by: self }],
 };
 
-/**
- * Draws one of `options`, always the same for the same `keys`. A repeated vote so gets the same answer, and the
- * Byzantine replicas act in concert.
- */
+/** Picks one of `options` by hashing `keys`, so that all Byzantine replicas make the same repeatable choice. */
 const drawn = <T>({ config }: TendermintState, keys: readonly number[], options: readonly T[]): T =>
   options[hashIntegers([config.seed, ...keys]) % options.length]!;
 
-/** Valid and invalid blocks, and claims that a block already has the prevotes that open a lock. */
+/** Proposals for a Byzantine proposer to pick from: valid blocks, invalid ones, and one with a false `validRound`. */
 function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[] {
   const waiting = [...state.mempool.values()];
   const [whole, partial] = [blockOf(state, waiting), blockOf(state, waiting.slice(1))];
@@ -58,7 +55,7 @@ function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[]
   ];
 }
 
-/** Draws two proposals for a round, and for each replica which of them it gets. Draws each vote too. */
+/** Sends each replica a random selection of two forged proposals, and random votes. */
 const random: Equivocation = {
   proposals(state, real, to) {
     const { height, round } = real;
@@ -90,7 +87,7 @@ const random: Equivocation = {
 
 const BY_SETTING: Record<TendermintConfig['equivocation'], Equivocation> = { split, random };
 
-/** Takes the place of a broadcast. Only the replica itself gets the real message. */
+/** A Byzantine replica's broadcast: it sends the real message only to itself, and forged proposals to others. */
 export function sendConflicting(state: TendermintState, message: Signed, out: TendermintOut): void {
   const { self, config } = state;
   out.send(self, message);
@@ -106,7 +103,7 @@ export function sendConflicting(state: TendermintState, message: Signed, out: Te
   if (sent.size > 1) out.note({ kind: 'block-equivocated', height, round });
 }
 
-/** Answers the votes that replica `from` has cast itself. */
+/** Sends a Byzantine replica's forged votes in reply to the votes cast by `from`. */
 export function answerVotes(
   state: TendermintState,
   from: ReplicaId,

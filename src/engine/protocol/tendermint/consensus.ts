@@ -1,6 +1,6 @@
 /**
- * Algorithm 1 of Buchman, Kwon and Milosevic, "The latest gossip on BFT consensus" (arXiv:1807.04938). Comments give
- * its line numbers. Unlike the paper's, a height begins only once a request waits or another replica has begun it.
+ * Tendermint: Algorithm 1 of Buchman, Kwon and Milosevic, "The latest gossip on BFT consensus" (arXiv:1807.04938).
+ * Unlike in the paper, a new height starts only when a request is pending or a peer has started it.
  */
 import type { BlockId } from '../state-machine/blocks.ts';
 import { sendConflicting } from './byzantine.ts';
@@ -33,10 +33,7 @@ export const NEW_HEIGHT: Readonly<Consensus> = {
 /** One `upon` rule of the Tendermint paper's Algorithm 1. Returns true if it fired. */
 type Rule = (state: TendermintState, out: TendermintOut) => boolean;
 
-/**
- * Persists the message before sending it, so a restarted replica never signs a conflicting one. The sender's own vote
- * counts only once it is delivered back like any other message.
- */
+/** Persists a message before sending it, so that a restarted replica never signs a conflicting one. */
 function broadcast(state: TendermintState, message: Signed, out: TendermintOut): void {
   const { round, step, locked, valid, log, config } = state;
   state.pending = [...state.pending, message];
@@ -66,7 +63,7 @@ export function schedule(state: TendermintState, timer: TendermintTimer, out: Te
   return true;
 }
 
-/** Cancelling timeouts replaces the height and round checks in Algorithm 1, lines 58, 62 and 66. */
+/** Cancels the round's timeouts, so that their handlers need no staleness check (Algorithm 1, lines 58, 62, 66). */
 function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
   for (const timer of state.scheduled) out.cancelTimer(timer);
   state.scheduled = [];
@@ -140,8 +137,8 @@ const uponPrevotesForBlock: Rule = (state, out) => {
 };
 
 /**
- * Lines 42 and 43 for a round that is over. The paper's gossip delivers these prevotes before the round ends. Here they
- * may come a heartbeat later, and until a proposer knows them, the replicas that they locked refuse its blocks.
+ * Updates the valid block when 2f + 1 prevotes for a past round arrive late (Algorithm 1, lines 42-43). Otherwise this
+ * replica would propose other blocks, which locked replicas refuse.
  */
 const uponEarlierPrevotes: Rule = (state) => {
   const proposal = proposalsIn(state).find(
@@ -197,7 +194,7 @@ const uponPrecommitsForBlock: Rule = (state, out) => {
   return true;
 };
 
-/** Skips to a later round that f + 1 replicas are in, as one must be correct (Algorithm 1, lines 55-56). */
+/** Skips to a later round once f + 1 replicas, so at least one correct one, are in it (Algorithm 1, lines 55-56). */
 const uponLaterRound: Rule = (state, out) => {
   const f = toleratedOf(state.config.replicas.length);
   const later = state.log.findLast(
@@ -206,10 +203,7 @@ const uponLaterRound: Rule = (state, out) => {
   return later !== undefined && startRound(state, later.round, out);
 };
 
-/**
- * The paper allows the rules in any order. The timeout rules come last, so that no timeout is set for a step that is
- * already over.
- */
+/** The paper allows any order. Rules that set timeouts come last, so that none is set for a finished phase. */
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,
   uponWork,
@@ -223,9 +217,8 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Keeps the log from growing with the rounds. What remains lets a peer follow: the previous round shows why this one
- * began, the valid block's round opens locks, and each sender's latest round counts for line 55. A block whose
- * precommits are dropped is locked, so a later round decides it.
+ * Bounds the message log to what peers need to catch up: the current and adjacent rounds, the valid block's round, and
+ * each sender's latest round. Dropping precommits is safe: their block is locked, so a later round decides it.
  */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
@@ -253,7 +246,7 @@ export function onTimeout(
   if (timer === 'precommit') startRound(state, state.round + 1, out);
 }
 
-/** Adds a message to the log, unless it is known, of another height, or a proposal that is out of turn or forged. */
+/** Stores a message for this height or the start of the next. Ignores duplicates and invalid proposals. */
 export function logMessage(state: TendermintState, message: Signed): void {
   const { kind, by, height, round } = message;
   const ahead = height - heightOf(state);
@@ -270,7 +263,7 @@ export function logMessage(state: TendermintState, message: Signed): void {
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
   for (const message of log) {
     logMessage(state, message);
-    // Also after a known message: the whole proof may have come early.
+    // Try to decide even after a duplicate message, since all the precommits may have been stored earlier.
     if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
   }
 }

@@ -19,7 +19,7 @@ export interface Vote extends SignedBy {
   readonly kind: 'prevote' | 'precommit';
   /** The block voted for; null is a `nil` vote in the Tendermint paper. */
   readonly value: BlockId | null;
-  /** The id of a client request that waits on this vote, for display only; 0 if there is none. */
+  /** The client request that this vote helps to decide, for display only; 0 if there is none. */
   readonly serves: OperationId;
 }
 
@@ -47,7 +47,7 @@ export type TendermintNote =
   | (InRound & { readonly kind: 'block-proposed'; readonly requests: number })
   | (InRound & { readonly kind: 'block-locked'; readonly votes: number })
   | (InRound & { readonly kind: 'block-decided'; readonly votes: number })
-  /** The replica went on to this round without a decision. */
+  /** Event: the previous round ended without a decision, so the replica started this one. */
   | (InRound & { readonly kind: 'block-next-round' })
   /** A Byzantine proposer sent conflicting blocks to different replicas. */
   | (InRound & { readonly kind: 'block-equivocated' });

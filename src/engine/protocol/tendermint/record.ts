@@ -39,7 +39,7 @@ const schema = v.strictObject({
   timeoutDelta: v.exactOptional(timer),
   /** How often a replica sends its message log to the others. */
   heartbeat: v.exactOptional(timer),
-  /** The hosts whose replicas equivocate. */
+  /** The hosts whose replicas are Byzantine. */
   byzantine: v.exactOptional(listSchema(id, LIMITS.hosts)),
   equivocation: v.exactOptional(v.picklist(EQUIVOCATIONS)),
   bug: v.exactOptional(v.picklist(TENDERMINT_BUGS)),
@@ -66,7 +66,7 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
   };
 }
 
-/** The highest vote count for any one value (including nil) in the replica's current step. */
+/** The highest vote count for any one value (including nil) in the current prevote or precommit phase. */
 function tallyOf(state: TendermintState): VoteTally {
   const step = state.step === 'precommit' ? 'precommit' : 'prevote';
   const counts = state.log.map((one) =>
@@ -89,7 +89,6 @@ export interface TendermintInspection extends ChainInspection, Omit<Consensus, '
   readonly proposer: ReplicaId;
   readonly quorum: number;
   readonly isByzantine: boolean;
-  /** The votes that the replica has for its current round. */
   readonly votes: readonly Vote[];
 }
 
@@ -140,7 +139,7 @@ export const tendermint = {
     return joined.map(() => ({ read: decides, write: decides }));
   },
   heartbeat: (setup) => settingsIn(setup).heartbeat,
-  // Each gossip message repeats two votes of every replica. A request may get a block, and so two votes, of its own.
+  // Worst-case message counts: gossip carries two votes per replica, and each request needs its own block.
   traffic: ({ hosts: { length: n } }) => ({
     perHeartbeat: n * (n - 1) * 2 * n,
     perRequest: 2 * n + 2 * n * n,

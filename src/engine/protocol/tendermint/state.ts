@@ -1,4 +1,3 @@
-/** A Tendermint replica's state, and queries over its message log. */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { Micros, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
 import type { Applied, LedgerBlock, BlockId, Wallets } from '../state-machine/blocks.ts';
@@ -15,7 +14,7 @@ import type {
 export const TENDERMINT_BUGS = ['votes-of-reachable', 'lock-forgotten', 'plain-majority'] as const;
 export type TendermintBug = (typeof TENDERMINT_BUGS)[number];
 
-/** How Byzantine replicas equivocate: see byzantine.ts. */
+/** The strategies by which Byzantine replicas send conflicting messages (byzantine.ts). */
 export const EQUIVOCATIONS = ['split', 'random'] as const;
 
 export interface TendermintConfig {
@@ -25,10 +24,10 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /** The Byzantine replicas. They use this list to collude; a correct replica only checks that it is not on it. */
+  /** The Byzantine replicas. Correct replicas never use this list to identify them. */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
-  /** Fixed per run. Random equivocation is a function of it. */
+  /** Seed for the `random` equivocation strategy. */
   readonly seed: number;
   readonly bug?: TendermintBug;
 }
@@ -45,7 +44,7 @@ export interface Consensus {
   step: 'propose' | 'prevote' | 'precommit';
   locked: BlockInRound | null;
   valid: BlockInRound | null;
-  /** The messages of this height that `pruneLog` has kept. Replaced, never mutated. */
+  /** The proposals and votes of this height. Replaced, never mutated. */
   log: readonly Signed[];
 }
 
@@ -63,11 +62,10 @@ export interface TendermintState extends Consensus, Applied {
   block: LedgerBlock;
   /** The result of every request in a decided block. */
   readonly replies: Map<OperationId, Reply>;
-  /** The requests that wait for a block. */
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
   readonly asked: Set<OperationId>;
-  /** Its own messages that have not yet come back to it, from the disk and through its host's queue. */
+  /** Messages that this replica has sent to itself but not yet received, since they wait for the disk and the queue. */
   pending: readonly Signed[];
   /** Messages of the next height's first round, from replicas that decided sooner. */
   early: readonly Signed[];
@@ -112,17 +110,16 @@ export const proposerOf = ({ config }: TendermintState, height: number, round: n
 const hashOf = ({ parent, height, by, requests }: Omit<LedgerBlock, 'id'>): BlockId =>
   hashIntegers([parent, height, by, ...requests.map(({ id }) => id)]);
 
-/** Gives a block its id, which is a hash of its content. */
 export const sealed = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => ({
   ...content,
   id: hashOf(content),
 });
 
-/** A block on top of the last decided one. */
+/** Builds a block of `requests` that extends the last decided block. */
 export const blockOf = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
   sealed({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
 
-/** Votes name a block by its id, so a block whose id is not its hash could stand in for another. */
+/** True if a block's id is its hash. Votes refer to ids, so a forged id could steal another block's votes. */
 export const isSealed = (block: LedgerBlock): boolean => block.id === hashOf(block);
 
 /**
@@ -155,7 +152,7 @@ export const votesFor = (
   value: BlockId | null,
 ): Signed[] => log.filter((one) => one.round === round && one.kind === kind && one.value === value);
 
-/** How many replicas sent something in a round; with `kind`, a vote of that kind for any value. */
+/** The number of replicas that sent any message in `round` or, if `kind` is given, that kind of vote. */
 export function sendersIn({ log }: TendermintState, round: number, kind?: Vote['kind']): number {
   const senders = new Set<ReplicaId>();
   for (const one of log)

@@ -54,7 +54,7 @@ function gossip(state: TendermintState, out: TendermintOut): void {
   const log = isByzantine(state) ? [] : state.log;
   const requests = [...state.asked].map((id) => state.mempool.get(id)!);
   sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
-  // A full queue drops a replica's messages to itself too.
+  // Resend this replica's undelivered messages to itself, since a full host queue may have dropped them.
   for (const message of state.pending) out.send(state.self, message);
   state.heard = [[], state.heard[0]];
 }
@@ -90,7 +90,7 @@ function step(state: TendermintState, input: Input<TendermintTypes>, out: Tender
   else if (input.kind === 'timeout') onTimeout(state, input.timer, out);
   else if (input.kind === 'started' && state.round >= 0) schedule(state, 'propose', out);
   if (isBeat || input.kind === 'started') out.setTimer('gossip', heartbeat, heartbeat);
-  // Most gossip repeats what the log holds, and then no rule can fire.
+  // Skip the consensus rules if a message added nothing to the log, as is true of most gossip.
   if (input.kind !== 'deliver' || state.log !== log || round < 0) applyRules(state, out);
 }
 

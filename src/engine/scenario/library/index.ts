@@ -1,6 +1,4 @@
-/**
- * The built-in scenarios. Share links refer to them by position, so add new ones only at the end of `BUILT_IN_SYSTEMS`.
- */
+/** The built-in scenarios. Append only: share links refer to them by position. */
 import { BUILT_IN_SYSTEMS } from '../../systems/index.ts';
 import { startingScenario } from '../../systems/system.ts';
 import type { Scenario } from '../types.ts';

@@ -111,8 +111,7 @@ export const india: Scenario = {
       switchable: true,
       hosts: INDIA_HOSTS,
       initial: { wallet: 600 },
-      // Longer timeouts than the default: after a link is cut, the next heartbeat takes about 320 ms (detection
-      // delay, heartbeat interval and detour), which should not trigger an election.
+      // Long enough that a link cut, which delays a heartbeat by about 320 ms while rerouting, triggers no election.
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800) },
       dynamo: { perRegion: 3 },
     },

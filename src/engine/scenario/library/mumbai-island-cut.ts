@@ -1,7 +1,6 @@
 /**
- * The `mumbai` topology with the city's two southern sites cut off from 10 s to 30 s. Ten clients, two per site,
- * share five wallets, each used from both sides of the partition. A client's deadline is shorter than the gap
- * between its requests, so it has at most one pending operation.
+ * The `mumbai` topology with its two southern sites cut off from 10 s to 30 s. Ten clients share five wallets, each
+ * used on both sides of the partition.
  */
 import type { ClientSettings, Scenario } from '../types.ts';
 import { CITY_ACCESS, ms } from '../common.ts';

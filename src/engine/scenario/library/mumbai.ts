@@ -6,7 +6,7 @@
 import type { Fibre, NamedCut, Scenario, Site } from '../types.ts';
 import { cable, CITY_ACCESS, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
 
-/** The five sites. The creek separates Nariman Point and Worli from BKC, Andheri and Vashi. */
+/** The five sites. A creek divides the city: Nariman Point and Worli lie south of it, the others north. */
 export const MUMBAI_SITES: Site[] = [
   { id: 'nariman-point', lon: 72.8225, lat: 18.9256 },
   { id: 'worli', lon: 72.8169, lat: 19.0096 },

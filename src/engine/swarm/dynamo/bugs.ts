@@ -113,8 +113,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('first-answer-wins', 'quorum-reads-are-fresh', QUORUMS),
   dynamo('time-out-called-refusal', 'refused-had-no-effect', {
-    // The write timeout must be shorter than the client deadline; otherwise clients never see the coordinator time
-    // out.
+    // Shorter than the client deadline, so that clients see the coordinator time out.
     dynamo: { writeTimeout: SECOND / 5 },
     weather: { loss: 20, cut: 30 },
     retries: 0,
@@ -140,7 +139,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   ofKind('text', dynamo('replays-positions', 'same-knowledge-same-answer', MERGING)),
   dynamo('promise-not-synced', 'serial-is-linearizable', {
     ...SERIAL,
-    // This bug needs an acceptor to restart between one proposer's Prepare and a rival's Propose.
+    // Frequent short crashes: this bug needs an acceptor to restart between one Prepare and a rival's Propose.
     weather: { ...CALM, crash: 60, block: 3 },
     downtime: SECOND / 1000,
     pace: SECOND / 10,
@@ -152,8 +151,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,
-    // This bug omits the proposer's id from ballots. Clock skew exposes it: proposers with slow clocks then pick the
-    // same ballot number.
+    // This bug omits the proposer's id from ballots. Clock skew makes two proposers pick the same number.
     weather: { ...CALM, skew: 10 },
   }),
   dynamo('accepted-value-ignored', 'serial-is-linearizable', SERIAL),

@@ -98,14 +98,13 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
     }
-    // If retries gave a version several timestamps, use the newest, which is the least likely to report a false
-    // violation.
+    // If retries gave a version several timestamps, use the newest, to avoid false violations.
     const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
     return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
   });
 }
 
-/** True if every read reflects all operations acknowledged before the as-of time that it reports. */
+/** True if no read is staler than the bound that it reported. */
 function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
   const dates = stampsByVersion(simulation);
   const answers = simulation.history.filter(({ outcome }) => outcome === 'ok');
@@ -125,14 +124,13 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
         if (compareStamps(date, newest.get(before.key) ?? FIRST_STAMP) > 0)
           newest.set(before.key, date);
       }
-      // If retries gave a version several timestamps, use the newest, which is the least likely to report a false
-      // violation.
+      // If retries gave a version several timestamps, use the newest, to avoid false violations.
       const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
       return compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) >= 0;
     });
 }
 
-/** A key's replicas (all keys have equally many), and the read and write quorums for each region. */
+/** A sample key's replicas, and the read and write quorums required in each region. */
 function quorumsOf({ service, scenario }: SwarmConditions) {
   const config = resolveDynamoConfig(protocolSetup(service, scenario));
   const { owners } = walkUnder(config, '');
@@ -158,10 +156,7 @@ function quorumsIntersect(
   );
 }
 
-/**
- * R + W > N over a key's owners, so every read reaches a replica of each acknowledged write. Fresh reads also need
- * equal clocks, because a write timestamped by a slow clock may have been discarded.
- */
+/** True if R + W > N, so every read quorum overlaps every write quorum. */
 const quorumsMeet = (conditions: SwarmConditions): boolean =>
   quorumsIntersect(conditions, 'writes', 'reads');
 
@@ -171,8 +166,8 @@ const canBeMet = (conditions: SwarmConditions): boolean => {
 };
 
 /**
- * True if a replica that missed a write will eventually get it. Hints alone are not enough if the run has a crash,
- * which loses hints, or a switch from Raft, which stores none.
+ * True if a replica that missed a write will eventually get it: by anti-entropy, or by hints if no crash or mode switch
+ * can leave it without one.
  */
 const repairs = (conditions: SwarmConditions): boolean => {
   const { antiEntropyInterval = 1, hintedHandoff } = dynamoSettings(conditions);
@@ -187,7 +182,7 @@ function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
   return new Set(setup.asked().map((replica) => setup.regions()[replica])).size <= 1;
 }
 
-/** The offline checker's verdict on the history so far. A search that gives up does not pass. */
+/** True if the offline checker proves the history linearizable. False if it gives up. */
 function isLinearizable({ simulation }: SwarmObservation): boolean {
   const events: RecordedEvent[] = [];
   for (const record of simulation.history) {
@@ -220,7 +215,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: neverWentBack,
   }),
   safety('changes-replace-what-they-saw', {
-    // This property holds despite clock skew, because the coordinator picks a timestamp above the one it read.
+    // Clock skew is allowed here, because a coordinator picks a timestamp above the one it read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
@@ -240,7 +235,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Without Paxos, deduplication state is lost in a crash and is not shared between coordinators.
+    // Without Paxos, retries are deduplicated only if they reach the same coordinator and it has not crashed.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

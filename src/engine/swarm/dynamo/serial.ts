@@ -9,7 +9,7 @@ const PATIENCE: Micros = 4500 * MS;
 /** An initial balance low enough that some payments are declined. */
 const LOW_BALANCE = 60;
 
-/** Moves the last site to a region without clients, where LOCAL_SERIAL is still linearizable. */
+/** Moves the last site to its own region. It gets no clients, so LOCAL_SERIAL stays linearizable. */
 function withRemoteRegion(scenario: Scenario): Scenario {
   const remote = scenario.sites.at(-1)!.id;
   const main = {
@@ -27,10 +27,7 @@ function withRemoteRegion(scenario: Scenario): Scenario {
   };
 }
 
-/**
- * Makes clients contend for a few keys until faults are repaired; Paxos may time out then. After recovery, a copy of
- * each client with a longer deadline must always get a reply.
- */
+/** Makes clients contend for a few keys until faults are repaired, then adds patient clients to check liveness. */
 export function withContention(
   scenario: Scenario,
   dice: Dice,
@@ -41,7 +38,7 @@ export function withContention(
   const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
   const isPoor = dice.chance(30);
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
-    // One client deposits money, so that a declined payment, if a bug retries it, can succeed and be detected.
+    // One client deposits money, so that a declined payment succeeds, and is detected, if a bug reapplies it.
     const deposits = isPoor && index === 0 && client.workload!.blind !== true;
     const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
     const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };

@@ -7,7 +7,7 @@ import { replayChain } from '../blocks.ts';
 import { answeredAfterRecovery } from '../property.ts';
 import type { SwarmProperty } from '../property.ts';
 
-/** Checks a replica's chain at each step that changes it, and adds the name of each violated property to `broken`. */
+/** Checks a replica's chain whenever it changes, and adds the name of each violated property to `broken`. */
 export function observeNakamoto(
   broken: Set<string>,
   replicas: () => readonly ReplicaView[],
@@ -38,7 +38,7 @@ export function observeNakamoto(
   };
 }
 
-/** Without faults, the chance that replicas' chains differ in more blocks than this is far below 1e-6. */
+/** Replicas may disagree on this many of the newest blocks. Without faults, deeper forks are rarer than 1e-6. */
 const UNSETTLED = 8;
 
 const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {

@@ -18,10 +18,7 @@ const raft = (name: RaftBug, promise: string, aim: BugProfileOverrides = {}): Bu
   },
 });
 
-/**
- * The starting state of Figure 8 in the Raft paper: `place-1` is about to campaign with 900 unreplicated old-term
- * entries, while `place-3` has a conflicting newer one.
- */
+/** Figure 8 of the Raft paper: `place-1` has 900 unreplicated old-term entries, and `place-3` a conflicting newer one. */
 const FIGURE_8: RaftScenarioSettings = {
   preVote: false,
   checkQuorum: false,
@@ -85,8 +82,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     retries: 3,
   }),
   raft('lease-with-drifting-clock', 'linearizable', {
-    // The leader's clock is slow and the others' are fast, so the same 2 s timeout lasts 2.9 s on the leader but 1.5 s
-    // on its followers.
+    // With a slow leader clock and fast follower clocks, the 2 s timeout lasts 2.9 s on the leader but 1.5 s on
+    // followers.
     raft: {
       reads: 'lease',
       driftBound: 300_000,
@@ -99,8 +96,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { cut: 60 },
   }),
   raft('membership-before-own-term-commit', 'leader-completeness', {
-    // With four voters, two leaders can each remove a different one, leaving disjoint majorities. That needs a
-    // partition between an election and its first entry, twice in a row.
+    // With four voters, two leaders can each remove a different one, leaving disjoint majorities. That needs two
+    // partitions, each right after an election.
     raft: {
       membership: 'single-server',
       preVote: true,

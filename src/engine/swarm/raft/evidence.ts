@@ -18,7 +18,7 @@ export type RaftEvidence =
       readonly right: number;
     };
 
-/** Call at the time of the violation. Returns null if the client replies are the evidence. */
+/** Explains a violation of `property` from the replicas' current state. Null if the client replies already show it. */
 export function evidenceOf(seen: SwarmObservation, property: string): RaftEvidence | null {
   const { simulation, invariants } = seen;
   const { hosts } = simulation.scenario;

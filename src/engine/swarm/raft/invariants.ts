@@ -1,7 +1,4 @@
-/**
- * Checks Raft's five safety properties (Figure 3) incrementally after every replica step. Clones are independent.
- * `observe` also works on bare states, without a kernel.
- */
+/** Checks Raft's five safety properties (Figure 3) incrementally, each time a replica handles an input. */
 import type { Observer, ReplicaView } from '../../kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import { cloneLog, createLog, entryAt, lastIndex, termAt } from '../../protocol/raft/log.ts';
@@ -23,9 +20,9 @@ export interface RaftInvariantViolation {
 }
 
 interface ReplicaSnapshot {
-  /** The log after the previous step, for finding the entries that this step changed. */
+  /** The replica's log when it was last observed, for finding the entries that have changed since. */
   log: Log;
-  /** The term in which the replica was leader after the previous step, or 0. */
+  /** The term in which the replica was leader when last observed; 0 if it was not leader. */
   leading: number;
   commitIndex: number;
   lastApplied: number;
@@ -47,7 +44,7 @@ const keyOf = (index: number, term: number): number => index * 2 ** 24 + term;
 
 export class RaftInvariants {
   readonly broken: RaftInvariantViolation[] = [];
-  /** Number of steps observed, so that tests can rule out a vacuous pass. */
+  /** Number of observations made, so that tests can rule out a vacuous pass. */
   steps = 0;
   private readonly leaders = new Map<number, ReplicaId>();
   /** The first entry seen at each (index, term), with the term of its predecessor. */
@@ -139,7 +136,7 @@ export class RaftInvariants {
     if (leading > 0 && before.leading === leading && first < before.log.length) {
       this.report('Leader Append-Only', replica, first, leading);
     }
-    // By induction: (index, term) fixes the entry and its predecessor's term, hence all before it.
+    // Log Matching, by induction: entries with equal index and term must be equal, and follow the same term.
     for (let index = first; index <= lastIndex(state.log); index++) {
       const entry = entryAt(state.log, index)!;
       // After a snapshot, the log's first entry has no predecessor to compare.
@@ -188,10 +185,7 @@ export class RaftInvariants {
   }
 }
 
-/**
- * Runs the checks as a kernel observer, for the first service only, since each service has its own log. `replicas`
- * is a callback because the kernel does not exist yet.
- */
+/** Runs the Raft checks on the first service. `replicas` is a callback because the kernel does not exist yet. */
 export function observeRaft(
   invariants: RaftInvariants,
   replicas: () => readonly ReplicaView[],

@@ -1,4 +1,4 @@
-/** Converts a random run from wallets to payments through a service between two banks. */
+/** Converts a random wallet run into one with interbank payments between two banks. */
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../../scenario/types.ts';
@@ -9,13 +9,10 @@ const BANKS = ['bank-red', 'bank-blue'] as const;
 const FLOWS = ['payments', 'saga', 'two-phase'] as const;
 /** Enough status polls to last until the end of the run. */
 const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
-/**
- * Time allowed for payments to finish: the longest backoff before an unresponsive bank is retried, plus the work
- * that follows.
- */
+/** Time allowed for payments to finish: the longest retry backoff, plus the work that follows. */
 const TO_THE_END = 80 * SECOND;
 
-/** Keeps the sites, hosts and faults, and puts a replica of every service on each host. */
+/** Replaces the wallet service with payment and bank services on the same hosts, keeping the faults. */
 export function withPayments(scenario: Scenario, repairedAt: Micros, dice: Dice): Scenario {
   const main = scenario.services['main']!;
   const accounts = scenario.clients.map(({ id }, i) => `${BANKS[i % BANKS.length]!}:${id}`);

@@ -33,8 +33,7 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
   payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // Host pauses expose this bug: a payment step waits at a paused host, and is applied after its cancellation has
-    // arrived via another host.
+    // This bug needs a call to wait at a paused host until its cancellation has arrived via another host.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

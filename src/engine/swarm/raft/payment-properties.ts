@@ -39,10 +39,7 @@ function paidOnce(simulation: Simulation): boolean {
   return [...changes].every(([key, change]) => money.change(key) === change);
 }
 
-/**
- * Builds a property that is checked only at the end of the run, after all faults are repaired and retries have had
- * time.
- */
+/** Builds a liveness property that is checked only at the end of the run. */
 const atTheEnd = (name: string, kept: (simulation: Simulation) => boolean): SwarmProperty => ({
   name,
   protocol: 'raft',

@@ -19,10 +19,7 @@ const invariant = (name: string, called: RaftInvariantName): SwarmProperty => ({
   kept: ({ invariants }) => !invariants.broken.some((broken) => broken.invariant === called),
 });
 
-/**
- * Reference model: the balances after applying each command once. Skips a request that is not newer than its
- * client's last one, since it is a retry or was abandoned.
- */
+/** Reference model: the balances after applying each command once, skipping retries and abandoned requests. */
 export function expectedBalances(
   entries: readonly RaftEntry[],
   initial: Readonly<Record<Key, number>>,
@@ -57,10 +54,7 @@ function appliedOnce(
   });
 }
 
-/**
- * The voters last requested, if every replica received the request and none has crashed since. Otherwise null,
- * because an older request may legitimately win.
- */
+/** The voters last requested. Null if a replica missed that request or has crashed since, as an older one may win. */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();
   let voters: readonly string[] | null = null;
@@ -96,10 +90,7 @@ function membershipChangeCompleted(
   return named.length === decide.length && named.every((host) => decide.includes(host));
 }
 
-/**
- * True if disks are fast enough for the client deadline. A reply waits for at most three syncs, and each may queue
- * behind one in progress.
- */
+/** True if six disk syncs fit in the client deadline: a reply needs three, and each may queue behind another. */
 const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
   const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
   return scenario.hosts.every(({ disk }) => disk?.kind !== 'uniform' || 6 * disk.max < deadline);

@@ -17,8 +17,8 @@ const tendermint = (name: TendermintBug, aim: BugProfileOverrides): Bug => ({
 
 export const TENDERMINT_BUG_CASES: readonly Bug[] = [
   tendermint('votes-of-reachable', { weather: { cut: 40 } }),
-  // Lost votes are enough: one replica decides, and the others, of which one has locked that block, do not.
-  // Timeouts shorter than a message's delay start the next round before gossip spreads the decision.
+  // This bug needs one replica to decide a block while the others start a new round. Lost votes and very short timeouts
+  // cause that, so no other faults are needed.
   tendermint('lock-forgotten', {
     places: 4,
     weather: CALM,

@@ -2,7 +2,7 @@ import type { TendermintSettings } from '../../protocol/tendermint/record.ts';
 import { toleratedOf } from '../../protocol/tendermint/state.ts';
 import type { Dice } from '../dice.ts';
 
-/** Draws Tendermint settings. Most runs get the maximum of f Byzantine replicas; the rest get fewer. */
+/** Draws Tendermint settings. Most runs get as many Byzantine replicas as the protocol tolerates. */
 export function drawTendermint(dice: Dice, hosts: readonly string[]): TendermintSettings {
   const f = toleratedOf(hosts.length);
   const left = [...hosts];
@@ -10,7 +10,7 @@ export function drawTendermint(dice: Dice, hosts: readonly string[]): Tendermint
     { length: dice.chance(80) ? f : dice.between(0, f) },
     () => left.splice(dice.below(left.length), 1)[0]!,
   );
-  // The shortest timeout is shorter than many rounds take, so rounds often overlap.
+  // Many rounds outlast the shortest of these timeouts, so replicas are often in different rounds.
   const timeout = dice.oneOf([20_000, 100_000, 300_000]);
   return { byzantine, timeout, equivocation: dice.chance(75) ? 'random' : 'split' };
 }

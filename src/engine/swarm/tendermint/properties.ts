@@ -1,4 +1,4 @@
-/** Tendermint's guarantees with at most f Byzantine replicas. Safety is checked at every step of a correct replica. */
+/** Tendermint's safety and liveness properties, which hold if under a third of the replicas are Byzantine. */
 import type { Observer, ReplicaView } from '../../kernel/ports.ts';
 import type { BlockId } from '../../protocol/blocks.ts';
 import { requestIdsIn } from '../../protocol/state-machine/blocks.ts';
@@ -14,9 +14,9 @@ export function observeTendermint(
   broken: Set<string>,
   replicas: () => readonly ReplicaView[],
 ): Observer {
-  /** By height: the first block that a correct replica decided. Its requests are compared too, as an id can be forged. */
+  /** By height: the first block that a correct replica decided, including its requests, since an id can be forged. */
   const decided: string[] = [];
-  /** By replica: how many of its decisions have been compared since it started. */
+  /** By replica: how many of its decided blocks have been checked since it last started. */
   const compared = new Map<number, number>();
   const signed = new Map<string, BlockId | null>();
   let last: unknown;

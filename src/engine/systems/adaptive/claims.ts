@@ -6,10 +6,7 @@ import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
 import { CLOSING, FROM_DELHI, LONG_CABLES, PEAK, REGULARS, SHOPPERS, policy } from './scenario.ts';
 
-/**
- * The time at which faults start: after the adaptive policy has had a second to observe, and midway between two of its
- * evaluations.
- */
+/** When faults start: after the adaptive policy has observed for a second, and between two of its evaluations. */
 export const FAULT = ms(1500);
 const [ONE_WAY_ENDS, HALF_MINUTE] = [ms(10_000), ms(30_000)];
 
@@ -60,7 +57,7 @@ const othersStart = (at: number) =>
   SHOPPERS.slice(REGULARS).map(({ id }) => workload(id, 'start', at));
 const [ALL_AT_ONCE, ONLY_REGULARS] = [othersStart(0), othersStart(CLOSING)];
 
-/** Settings in which Mumbai's clients only write, at ONE, and the other cities' only read, at QUORUM. */
+/** Settings in which Mumbai's clients only write, at level ONE, and all others only read, at QUORUM. */
 const MIXED_LEVELS = [
   ...ONLY_REGULARS,
   ...SHOPPERS.slice(0, REGULARS).map(({ id, site }) =>
@@ -90,7 +87,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
   'one-way-slow': { settings: [policy('every', ms(5000))], timeline: ONE_WAY },
-  // A double spend: the faster payment (4 ms at level ONE) is timed to fall between the other payer's read and write.
+  // A double spend: client Meera's fast payment (at level ONE) falls between the read and write of client Kabir's.
   money: {
     settings: ALL_AT_ONCE,
     timeline: [pays('meera', 400, ms(2540)), pays('kabir', 300, ms(2500))],
@@ -110,7 +107,7 @@ const on = (strategy: string | null, variant?: string, at?: number) => {
 const AFTER_STORM = FAULT + HALF_MINUTE;
 
 export const CLAIMS = [
-  // These two ranges, and that of `storm-quorum`, are taken from runs. README.md says why they cannot be derived.
+  // These two availability ranges are measured from runs, not derived from theory (see README.md).
   on('quorum', 'peak', HALF_MINUTE)('peak-answered', 'answered', [0.5, 0.8]),
   on('quorum', 'peak', HALF_MINUTE)('peak-mumbai', 'mumbai-answered', [0.3, 0.62]),
   on('quorum', 'peak', HALF_MINUTE)('peak-stale', 'stale', 0),
@@ -120,13 +117,13 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // ONE has 100 to 200 stale reads among the evening's 6,000. The policy keeps half of the shoppers at QUORUM.
+  // The policy keeps half of the clients at QUORUM, so it has 50 to 200 fewer stale reads than level ONE.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // In 30 s a replica can change once at each evaluation, or with `hold` once in 10 s and once more.
+  // In 30 s a replica can change its rule up to 30 times, or up to 4 times if each change is held for 10 s.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
@@ -147,8 +144,7 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // Most runs double-spend. In a few, the read for one payment is queued until the other payment arrives, so it is
-  // declined.
+  // Most runs double-spend. In a few, queueing delays one payment's read until it sees the other, so it is declined.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

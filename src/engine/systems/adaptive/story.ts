@@ -16,10 +16,7 @@ export const STORY_READINGS: Readings = {
   'delhi-unanswered': { measure: 'unanswered', site: 'delhi', unit: 'count' },
 };
 
-/**
- * Builds a demo that shows a run with and without an adaptive policy, side by side. Its closing text appears only if
- * the conditions in `holds` are met.
- */
+/** Builds a demo that compares a run with and without an adaptive policy, side by side. */
 const beside = (
   id: string,
   from: number,

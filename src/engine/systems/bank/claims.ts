@@ -25,7 +25,7 @@ const switchover = (at: number, to: string): Intervention => ({
 });
 const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
 
-/** Settings for a standby too slow even to forward requests, so all clients connect directly to the primary in Mumbai. */
+/** Settings for an underpowered standby. It cannot even forward requests, so all clients use the primary directly. */
 const OLD_MACHINE = [
   { path: 'hosts.hyderabad.serviceMicros', value: ms(50) },
   { path: 'clients.customer-*.host', value: 'mumbai' },
@@ -59,7 +59,7 @@ const hyderabad = { site: 'hyderabad' } as const;
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Measure recovery time at the standby site's clients, since Mumbai's are not redirected to it.
+  // Measure recovery time at the standby's site, since the primary's clients are not redirected there.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
@@ -97,12 +97,12 @@ export const CLAIMS: Claim[] = [
   // Recovery is one election of 0.4 to 0.8 s; a split vote adds as much again.
   ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
   ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
-  // 50 payments a second x (25 s, and up to 1 s to find the route and elect a leader again), give or take 20.
+  // Expected unanswered: 50 payments/s for the 25 s partition, plus up to 1 s to re-elect a leader, ± 20.
   ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
   // Expected loss: Mumbai acknowledges 25 payments/s without its standby for the 10 s before it crashes.
   ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
-  // In the 25 s partition both sites accept 25 payments/s, the standby only after its 8 s takeover. The old primary's
-  // are lost, plus 50 that it had not yet replicated.
+  // Lost: the old primary's 625 payments during the 25 s partition, plus 50 not yet replicated before it. The standby
+  // confirms 25 a second for the 17 s after its takeover.
   ...about(
     'partition',
     'async',
@@ -111,15 +111,15 @@ export const CLAIMS: Claim[] = [
     ['second-confirmed', [400, 450]],
     ['split-brain', [16_800, 17_500]],
   ),
-  // Mumbai answers throughout a split brain. Under Raft it answers nobody from the cut until the end, at 20 s.
+  // The cut-off primary has no outage under asynchronous replication, but is out for all 10 s under majority quorums.
   ...about('partition', 'async', 34, ['rto-mumbai', 0]),
   ...about('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
   // No split brain: cut off from its synchronous standby, Mumbai acknowledges nothing and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
-  // A forwarded payment takes 40 ms. At worst it is sent back (28 ms), and waits for a change of voters (4 x 33 ms).
+  // The slowest payment in a switchover: 40 ms if forwarded, plus up to 28 ms if sent back and 132 ms to change voters.
   ...about('drill', 'async', 22, ['slowest', [40, 200]]),
-  // The old machine handles 20 inputs a second, for 50 payments. That is an upper bound: most wait past their deadline.
+  // The slow standby handles only 20 of the 50 payments per second, which caps availability at about 40%.
   ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),
   ...about('site-lost-old', 'async', 30, ['last-availability', [0, 0.45]]),
 ];

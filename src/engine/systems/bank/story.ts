@@ -15,7 +15,7 @@ const switchover = (host: string): Action => ({ kind: 'transfer', service: SERVI
 
 const from = ms(5000);
 
-/** A demo, in slow motion, in which client Asha pays and the primary crashes between two log shipments. */
+/** A slow-motion demo in which client Asha pays and the primary then crashes. */
 const siteLost = (id: string, first: Action[]): Try => ({
   id,
   from,

@@ -3,7 +3,7 @@ import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
 import { MERGED_STOCK, minute, tapAgain } from './scenario.ts';
 
-/** The payment and stock services are independent, so one variant (`remedies`) tests the fixes for both. */
+/** Scenario variants. `remedies` applies both the payment fix and the stock fix, which are independent. */
 export const VARIANTS: Record<string, Variant> = {
   'new-id': { settings: tapAgain('new') },
   remedies: { settings: [...tapAgain('same'), ...MERGED_STOCK] },
@@ -54,11 +54,11 @@ export const CLAIMS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // Some requests commit after their client has timed out: up to 40 a second in the 5 s before the waiting room opens.
+  // Requests that commit after their client timed out: up to 40 a second for the 5 s before admission control starts.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),
-  // Count double charges at 59 s, because from 60 s on the scripted operator's actions affect payments.
+  // Count double charges at 59 s, just before the scripted operator intervenes in payments.
   on('story', 'new-id', 59)('charged-twice', [10, ANY]),
   on('story', 'remedies', 70)('charged-twice', 0),
   // A CRDT counter loses no sale but oversells: each city resells stock that others sold moments earlier.

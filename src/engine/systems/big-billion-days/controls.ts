@@ -3,12 +3,11 @@ import { mustBeZero, toggle } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { MERGED_STOCK, PIECES, tapAgain } from './scenario.ts';
 
-/** The scoreboard's metrics. Prices are assumed, in rupees: an order's margin, a support call, a cancellation. */
+/** The scoreboard's metrics. Each `price` is an assumed value in rupees per order, support call or cancellation. */
 export const SCOREBOARD_READINGS: Readings = {
   paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
   untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },
-  // Items sold beyond the stock: the larger of confirmed sales minus the stock (last-write-wins forgets sales) and how
-  // far a CRDT counter is below 0.
+  // Items oversold: confirmed sales beyond the stock, or how far the stock counter is below 0, whichever is larger.
   oversold: {
     op: 'max',
     of: [

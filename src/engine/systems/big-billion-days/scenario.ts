@@ -1,7 +1,4 @@
-/**
- * A fictional sale day: 100 requests/s hit hosts that can serve about 40. No link is cut. One minute of story time is 1
- * s of simulated time.
- */
+/** A fictional sale in which 100 requests/s overload hosts that can serve 40. One story minute is 1 simulated second. */
 import type { Micros } from '../../model.ts';
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
@@ -16,7 +13,7 @@ const SERVICES = ['pay', 'stock'] as const;
 /** Number of clients per service. `REGULARS` of them are already active before the sale. */
 const CLIENTS = 100;
 const REGULARS = 4;
-/** The waiting room's admission rate in requests/s, which is about 35 per service. */
+/** The admission queue's rate in requests/s, which is about 35 per service. */
 const ROOM_RATE = 70;
 
 const numbers = Array.from({ length: CLIENTS }, (_, i) => i + 1);

@@ -15,7 +15,7 @@ export const STORY_READINGS: Readings = {
 
 const START = -2;
 
-/** `time` is in minutes since the sale opened. */
+/** Builds a demo step at `time` story minutes after the sale opens. */
 const at = (time: number, action: Action | null, say?: string): TryStep => ({
   after: minute(time) - minute(START),
   ...(action && { action }),

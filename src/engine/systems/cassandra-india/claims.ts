@@ -28,7 +28,7 @@ export const READINGS = {
   'payment-p50': { ...median, change: 'pay' },
   'double-spends': { measure: 'breaches', invariant: 'no-double-spend', unit: 'count' },
   violations: { measure: 'violations', unit: 'count' },
-  // May be negative, because a payment can be debited before it is acknowledged, or never acknowledged.
+  // Rupees acknowledged minus rupees debited. Clamped at 0, since a debit may precede its acknowledgement.
   'never-debited': {
     op: 'max',
     of: [
@@ -47,10 +47,7 @@ export const READINGS = {
 
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/**
- * Shorthands for the table below, which lists the cities that get replies, per consistency level and partition.
- * Unlisted levels always serve both.
- */
+/** Sets of cities whose clients get replies. `ANSWERED` gives one set per consistency level and partition. */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];
@@ -120,8 +117,8 @@ const PAID = { at: ms(3500) };
 export const CLAIMS = [
   ...CELLS,
 
-  // Expected write latency: 3 ms between client and coordinator, plus the round trip to the furthest replica needed
-  // (2.4 ms in the city, 42.4 to Delhi, 52.4 to Bengaluru).
+  // Expected write latency: 3 ms from the client, plus the round trip to the farthest replica needed (2.4 ms within a
+  // city, 42.4 ms to Delhi, 52.4 ms to Bengaluru).
   on('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
   on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
   on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),

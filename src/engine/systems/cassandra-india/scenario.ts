@@ -48,10 +48,7 @@ const CUSTOMERS = CITIES.flatMap((site, city) =>
   })),
 );
 
-/**
- * Background clients that are idle by default: their workloads start only at the run's end, unless the `CUSTOMERS_PAY`
- * settings are applied.
- */
+/** Background clients, which stay idle unless the `CUSTOMERS_PAY` settings are applied. */
 const customers = CUSTOMERS.map(({ id, site, host, shared }): ClientSettings => ({
   id,
   site,

@@ -24,7 +24,7 @@ export const STORY_READINGS: Readings = {
 const level = (name: string): Action => ({ kind: 'strategy', name });
 const speed = (factor: number): Action => ({ kind: 'speed', factor });
 
-/** A demo in which clients Meera and Kabir pay ₹700 in total from ₹600 at once, slowed for `slowFor` ms. */
+/** A demo in which two clients pay ₹700 in total from one ₹600 wallet at once, in slow motion for `slowFor` ms. */
 const bothPay = (id: string, slowFor: number, captions: TryStep[], ending: Ending): Try => ({
   id,
   from: ms(1000),
@@ -41,7 +41,7 @@ const bothPay = (id: string, slowFor: number, captions: TryStep[], ending: Endin
 
 const DOUBLE_SPENT = [['double-spends', '>=', 1]] as const;
 
-/** Demo steps to pay at level `name`. Selecting a level also replays earlier payments at that level. */
+/** Demo steps that select the consistency level `name` and then make two payments. */
 const payAt = (after: number, name: string): TryStep[] => [
   step(after, level(name)),
   step(after + 300, writes('meera', 'pay', 100)),

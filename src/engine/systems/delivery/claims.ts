@@ -22,10 +22,7 @@ const behind = (percentile: number, filter: Filter) =>
 const asha = { client: TRACK.watcher };
 const calm = { from: ms(5000), to: CUT.at };
 const inCut = { from: CUT.at, to: HEAL.at };
-/**
- * Selects requests at the cut-off site (Andheri) during the partition, except in its first 0.5 s (not yet detected) and
- * last 1 s (may finish after the heal).
- */
+/** Selects the cut-off site's requests during the partition, with margins for detecting the cut and for the heal. */
 const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
 const inRain = { from: ms(40_000) };
 
@@ -72,23 +69,22 @@ export const CLAIMS = [
   clock('available', 'availability', 1),
   // Worst position error: the distance ridden in the 32 s partition plus up to 5 s before it.
   clock('cut-worst', 'cut-worst', [220, 265]),
-  // A host's clock is a minute fast, so under last-write-wins an old position overrides the rider's next 12 or 13: he
-  // appears to jump back, freeze, then leap ahead.
+  // A clock one minute fast makes an old position win under last-write-wins, so the rider appears to jump back, freeze,
+  // then leap ahead.
   clock('clock-back', 'back', [100, 175]),
   clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
   clock('clock-leap', 'leap', [415, 490]),
-  // With logical clocks an outdated position wins only until the rider's next write; his customer sees the jump back in
-  // about 7 of 10 runs.
+  // With logical clocks, an old position wins only until the next write, so only about 70% of runs show a jump back.
   logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
   logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
   sequence('sequence-back', 'all-back', 0, soonAfter),
-  // A position changes every 5 s, so reads 3 s apart return it once or twice.
+  // A position changes every 5 s and is read every 3 s, so it appears unchanged for 3 s or 6 s.
   sequence('sequence-standstill', 'healed-standstill', [2900, 6100], soonAfter),
   // Expected reads on the cut-off side: nine clients, 10 or 11 reads each.
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // The position freezes for 60 or 65 s, measured by reads that are 3 s apart.
+  // Clock skew freezes the rider's position for 60 or 65 s. Reads 3 s apart measure that only roughly.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),

@@ -9,7 +9,7 @@ const FAST: Action = { kind: 'speed', factor: 3 };
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
 const stormy = STORM.fibres.filter((id) => id !== 'western-line');
 
-/** A partition demo that ends before the rider changes replica, while he and his customer are on different sides. */
+/** A partition demo in which the rider and his customer stay on different sides. */
 const partition = (id: string, first: Action[]): Try => ({
   id,
   from: ms(6000),

@@ -13,12 +13,12 @@ const cutOf = ({ fibres }: NamedCut): Variant => ({
     { kind: 'cut', at: CUT, fibres },
     { kind: 'heal', at: HEAL, fibres },
   ],
-  // Stop the like workloads at the heal, so that none is in flight when likes are counted.
+  // Stop the clients that send "likes" when the partition heals, so that none is in flight when likes are counted.
   settings: [{ path: 'clients.like-*.workload.end', value: HEAL }],
 });
 const walletOnly = { service: 'wallets-*' };
 
-/** A variant in which client Asha pays ₹400 from a shared ₹600, and client Ravi ₹300 `later` ms after. */
+/** A variant in which two clients pay ₹400 and ₹300 from one ₹600 wallet, `later` ms apart. */
 const race = (later: number): Variant => ({
   only: walletOnly,
   timeline: [
@@ -48,10 +48,7 @@ const share = (filter: Filter): NamedReading => ({
   unit: 'share',
 });
 
-/**
- * The partition's time span, minus its first 0.5 s (not yet detected) and last 0.8 s (requests may finish after the
- * heal).
- */
+/** The partition's time span, with margins for detecting the cut and for requests that finish after the heal. */
 const inCut = { from: CUT + ms(500), to: HEAL - ms(800) };
 const atEdge = { site: 'ahmedabad', ...inCut };
 const inRegion = { site: ['ahmedabad', 'goa'], ...inCut };
@@ -119,10 +116,7 @@ const on = (variant: string, strategy = 'home', at = COUNTED) => {
 const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
-/**
- * Expected availability of bounded-staleness reads at a cut-off replica: it answers until its data is 5 s old, which is
- * about 4 s of the 38.7 s measured.
- */
+/** Expected read availability at a cut-off replica with a 5 s staleness limit: about 4 s of the 38.7 s measured. */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
 export const CLAIMS = [
@@ -150,7 +144,7 @@ export const CLAIMS = [
   // A half-speed clock stretches the 5 s staleness bound to 10 s, so the replica serves reads that violate the bound.
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
-  // Both payments succeed: they are 20 ms apart, but a write takes 41 ms from Ahmedabad to Lucknow.
+  // Both payments succeed, because they are 20 ms apart and replication between their sites takes 41 ms.
   on('race', 'everywhere', ms(4000))('paid', 700),
   on('no-race', 'everywhere', ms(4000))('paid', 400),
   on('race', 'home', ms(4000))('paid', 400),

@@ -122,7 +122,7 @@ const CLOUD_OFF = {
   groups: [],
 };
 
-/** Runs a host's clock at half speed. An offset would have no effect, as staleness is measured on one clock. */
+/** Runs a host's clock at half speed, which breaks staleness bounds. A fixed offset would not. */
 export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
 
 export const pays = (client: string, amount: number): Untimed<Intervention> => ({

@@ -24,7 +24,7 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // Prices are assumed: the cost of a cancelled order, and a 5% margin on a missed sale.
+  // Each `price` is assumed: the cost of a cancelled order here, and a 5% margin for a missed sale.
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],
@@ -100,12 +100,11 @@ function about(variant: string, strategy: string | null, ...rows: [Row[1], Row[2
 const AFTER_RESTART = { at: CRASH + 30 * SECOND };
 
 export const CLAIMS: Claim[] = [
-  // The partition covers 28 s of the 30 s sale, so it hits 46.7 ± 1.8 of Hyderabad's 50 buyers.
+  // The partition covers 28 s of the 30 s sale, so it affects about 47 of the cut-off city's 50 buyers.
   ...about(
     'sale',
     null,
-    // One item may stay unsold: if the partition interrupts its reservation, it is released only at the heal, after the
-    // sale has ended.
+    // One item may stay unsold: a reservation that the partition interrupts is released only after the sale ends.
     ['sold', [59, 60]],
     ['sold-or-stranded', 60, { at: CUT.to - SECOND }],
     ['oversold', 0],
@@ -114,8 +113,7 @@ export const CLAIMS: Claim[] = [
     ['paid-without-order', 0],
     ['unfinished', 0],
   ),
-  // Only the cut-off city's 25 cash-on-delivery buyers cause overselling; its other buyers cannot pay, as the payment
-  // service stays CP.
+  // Only the cut-off city's 25 cash-on-delivery buyers cause overselling; its others cannot pay during the partition.
   ...about('sale', 'stock-ap', ['sold', [79, 86]], ['oversold', [19, 26]], ['held', 0]),
   ...about('calm', 'stock-ap', ['oversold', [0, 1], { at: 45 * SECOND }]),
   ...about('plenty', null, ['oversold', 0], ['sales-missed', [40, 50]]),
@@ -123,7 +121,7 @@ export const CLAIMS: Claim[] = [
   ...about(
     'crash',
     null,
-    // Control case: the crash does leave a saga half done.
+    // Confirm that the crash really leaves stock reserved by an unfinished saga, before checking its release.
     ['held', [1, 4], { at: CRASH + 14 * SECOND }],
     ['held', 0, AFTER_RESTART],
     ['paid-without-order', 0, AFTER_RESTART],

@@ -76,7 +76,7 @@ const person = (id: string, city: string, service = `checkout-${city}`): ClientS
   service,
   host: city,
   access: CITY_ACCESS,
-  // A checkout may wait 2 s for the stock, and 2 s for the payment.
+  // Checkout clients need longer: their saga may wait 2 s for the stock and 2 s for the payment.
   deadline: service.startsWith('checkout') ? 5 * SECOND : SECOND,
 });
 
@@ -92,7 +92,7 @@ const every = (gap: number, key: string, more: Partial<Workload>): Workload => (
   ...more,
 });
 
-/** Background clients that each buy once, at a random time in the sale. Every second one pays on delivery. */
+/** Background clients that each buy once, at a random time in the sale. Half of them pay on delivery. */
 const BUYERS = Array.from({ length: 150 }, (_, i) => {
   const id = `buyer-${i + 1}`;
   const key = (i % 2 === 0 ? ONLINE : ON_DELIVERY) + id;

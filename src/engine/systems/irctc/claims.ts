@@ -22,7 +22,7 @@ const RETRIED: Reading = {
   ],
 };
 
-/** This case study's metrics. Prices are assumed: compensation for a revoked berth, and an empty berth's fare. */
+/** This case study's metrics. Each `price` is an assumed cost: of a revoked berth, or of an unsold one. */
 export const READINGS = {
   confirmed: { ...CONFIRMED, unit: 'count' },
   'sold-twice': {
@@ -63,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // However often clients retry, exactly one berth is taken per confirmed booking.
+    // Without a partition, all 240 clients get a reply, and no berth is taken without a confirmation.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];
@@ -80,7 +80,7 @@ export const CLAIMS = [
     },
     { 'mumbai-answered': 0, 'sold-twice': 0 },
   ),
-  // The waiting room admits all 240 clients even after berths run out, which takes 9.6 s at 25 per second.
+  // The admission queue lets all 240 clients through at 25 per second, so the last reply takes 9.6 s.
   ...outcome(
     'room',
     { confirmed: 60, 'sold-twice': 0, 'retried-share': [0, 0.02], 'last-answer': [9500, 10_000] },

@@ -32,7 +32,7 @@ const centre = (id: string, berths: number): ServiceSettings => ({
   serviceMicros: ms(10),
   initial: { [KEY]: berths },
   keys: { [KEY]: { kind: 'ledger', join: 'merge', unit: 'seats' } },
-  // The host that clients contact times out first, and so becomes the Raft leader.
+  // Start the client-facing host's election timer early, so that it becomes the Raft leader.
   raft: { start: { [`${id}-1`]: { elapsed: ms(300) } } },
   retry: { backoff: [1000, 2000, 4000, 8000].map(ms), id: 'same' },
 });
@@ -46,7 +46,7 @@ const person = (id: string, site: string): ClientSettings => ({
   deadline: ms(1900),
 });
 
-/** A workload whose request gap equals the length of the rush, so each client sends exactly one request. */
+/** A workload of exactly one request per client: its request interval is as long as the booking rush. */
 const ONE_TAP = {
   kind: 'open-loop' as const,
   start: TEN_O_CLOCK,

@@ -1,4 +1,4 @@
-/** Expected results per protocol: who gets replies while Delhi is cut off, and which survive the heal. */
+/** Expected results per protocol: who gets replies while Delhi is cut off, and which payments survive the heal. */
 import type { Filter, Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -39,8 +39,7 @@ export const READINGS = {
   'delhi-paid': count(paid({ site: 'delhi' })),
   'south-paid': count(paid({ site: SOUTH })),
   'delhi-answered': count(answered({ site: 'delhi' })),
-  // Availability of the southern cities from 13 s on, which skips the election needed if the leader was in cut-off
-  // Delhi.
+  // Availability in the southern cities from 13 s on, after any election caused by cutting off Delhi.
   'south-settled': { measure: 'availability', site: SOUTH, from: ms(13_000), unit: 'share' },
   answered: count(answered()),
   'anybody-answered': ifAny(answered()),
@@ -117,7 +116,7 @@ export const CLAIMS = [
   chain('chain-twice', 'all-paid-twice', [0, 1], { mean: [0.85, 1] }),
   chain('chain-undone', 'undone-less-twice', 0),
   chain('chain-converges', 'diverged', 0),
-  // Discarded blocks: the shorter of two forks, whose lengths are Poisson with means 12.9 and 17.1.
+  // Expected discarded blocks: the shorter of the two sides' forks, whose mean lengths are 12.9 and 17.1 (Poisson).
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
   on('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),

@@ -25,7 +25,7 @@ const client = (id: string, host: string) => ({
   access: CITY_ACCESS,
 });
 
-/** Builds a client that pays once, between 11 and 20 s, an amount that its wallet cannot cover twice. */
+/** Builds a client that pays once, between 11 and 20 s, more than half of its shared wallet. */
 const member = (id: string, host: string, wallet: string): ClientSettings => ({
   ...client(id, host),
   deadline: ms(55_000),

@@ -38,8 +38,7 @@ const ALL = CITIES.length;
 export const CLAIMS = [
   // Every like is answered: the round trip to the local replica takes 2 ms, and the deadline is 250 ms.
   merged('likes-answered', 'likes-availability', 1),
-  // Likes that a city misses during the partition: 40 fans in other cities x 30 s / 0.4 s per like = 3,000, with a
-  // standard deviation of 8.
+  // Likes missed per city in the partition: 40 remote fans x 30 s / 0.4 s per like = 3,000 (SD 8).
   merged('likes-apart', 'likes-missing', [2950, 3050], { at: CUT.to - 1 }),
   // After the heal, hints are sent on the first heartbeat received; anti-entropy takes at most 2 s more.
   merged('likes-agree', 'convergence', [30, 2500]),

@@ -1,6 +1,6 @@
 /**
- * Scripted edits by four friends in three cities to one shopping list and one text page. Lata, in Indore, uses
- * Mumbai's host and acts only after the partition heals.
+ * Scripted edits to a shared list and text by four clients in three cities. Client Lata acts only after the partition
+ * heals.
  */
 import { ms } from '../../scenario/common.ts';
 import type { ClientSettings, Intervention } from '../../scenario/types.ts';
@@ -51,7 +51,7 @@ const typed = (
     ),
   );
 
-/** The time, after the partition heals, at which the client Lata reads the list. She then writes its next version. */
+/** When client Lata reads and then rewrites the list, after the partition has healed. */
 export const LATER = ms(45_000);
 
 const ALIKE: readonly Intervention[] = [

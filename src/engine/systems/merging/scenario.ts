@@ -1,8 +1,6 @@
 /**
- * CRDTs in three cities: each accepts every write during a partition, and the replicas merge afterwards. The same
- * counter used as a stock of seats sells each seat three times.
- *
- * The sites and links are those of the `india` scenario, with one host per city.
+ * CRDTs in three cities: each accepts every write during a partition, and the replicas merge afterwards. A CRDT counter
+ * of seats therefore sells each seat three times.
  */
 import { cable, ms } from '../../scenario/common.ts';
 import type {
@@ -80,7 +78,6 @@ export const timelineWith = (acts: readonly Intervention[]): Intervention[] => [
   ...acts,
 ];
 
-/** Each strategy changes how one key is handled. */
 const strategies: NonNullable<Scenario['strategies']> = {
   'later-wins': [{ path: 'services.likes.keys.likes.join', value: 'last-writer' }],
   'decided-by-hand': [{ path: 'services.shared.keys.list.join', value: 'siblings' }],
@@ -138,7 +135,7 @@ export const merging: Scenario = {
     { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
     { name: 'same-knowledge-same-answer', promisedIn: ['ap', 'tunable'] },
     { name: 'nothing-lost', promisedIn: ['ap', 'tunable'] },
-    // Never guaranteed: the seat counter is oversold.
+    // No mode guarantees this invariant, since the seat counter can be oversold.
     { name: 'not-below-zero', promisedIn: [] },
   ],
 };

@@ -27,8 +27,7 @@ export const STORY_READINGS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // Acknowledged likes that no replica stores. Never negative, although a replica may hold a like whose reply is
-  // still in flight.
+  // Acknowledged likes that no replica stores. Clamped at 0, as a like is stored before it is acknowledged.
   'likes-lost': excess(likes, { measure: 'stored', key: 'likes' }),
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
@@ -54,10 +53,7 @@ const ALONE = 6000;
 const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);
-/**
- * Start time for a demo in which clients stop sending likes during the partition, so that the count stays fixed once
- * the replicas converge.
- */
+/** A demo start time 5 s before clients stop sending likes, so that the merged count stays fixed. */
 const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
 
 const LIKES = {
@@ -120,7 +116,7 @@ export const STORY: SystemStory = {
         step(0, cut),
         step(500, writes('meera', 'page', 'write', { text: `${LINES.meera} ` })),
         step(500, writes('kabir', 'page', 'write', { text: `${LINES.kabir} ` })),
-        // By the time of this repair, each city's scripted client has also typed a word.
+        // Heal late enough for each city's scripted client to have typed a word too.
         step(5500, repair, 'try.page.1'),
       ],
       endings: [{ say: 'end.page' }],

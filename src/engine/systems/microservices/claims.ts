@@ -31,7 +31,7 @@ export const READINGS = {
     ],
     unit: 'count',
   },
-  // Time to finish the orders placed before the cut. Later orders are excluded: they are still queued at the heal.
+  // Time from the heal until all orders placed before the partition have finished.
   'caught-up': { measure: 'completionTime', to: 'partition', since: 'heal', unit: 'ms' },
 } as const satisfies Readings;
 
@@ -88,19 +88,19 @@ export const CLAIMS: Claim[] = [
   // Without faults, neither dual-write strategy shows its flaw.
   ...about(null, 'dual-write', ...NO_VICTIM),
   ...about(null, 'charge-first', ...NO_VICTIM),
-  // Expected orders charged but never cooked: 10 orders/s x 5 s with the kitchen cut off.
+  // Expected orders charged but never cooked: 10 orders/s x 5 s with the kitchen service cut off.
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
   // Catch-up time: routes recover 0.2 s after the heal, and the outbox retries every second.
   ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
-  // Of the orders that get no reply, four in five are cooked but never recorded; the fifth is sold out and refunded.
+  // Of the unanswered orders, 4 in 5 are cooked but never recorded; the rest are sold out and refunded.
   ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
   ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
   // Lost refunds: sold-out orders charged in the 5 s before the cut, 10 orders/s x 5 s x 1/5.
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
-  // Orders placed from 40 to 42 s are charged but get no lunch, as the refund overtakes the delayed charge. Orders come
-  // in waves, so the mean is 21.8 rather than 20.
+  // For about 20 orders (those placed from 40 to 42 s), the refund overtakes the delayed charge, so the customer pays
+  // but gets no lunch.
   ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
   ...about('pay-congested', null, ...NO_VICTIM),
   // Every reward is applied twice: the first retry is sent after 1 s, but the reply takes 1.2 s.

@@ -1,7 +1,4 @@
-/**
- * A lunch order across five microservices. Each has one host and is correct in itself; the bugs lie in the calls
- * between them, and each strategy enables one such bug.
- */
+/** A lunch order across five single-host microservices. Each strategy enables one bug in their calls. */
 import type { FlowTable } from '../../datatypes/flow/table.ts';
 import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
@@ -9,10 +6,7 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/**
- * Prefix of customers' keys in every service. The UI labels a key that starts with `pay:` as an account at the `pay`
- * service.
- */
+/** Key prefix in every service. It makes the UI label the key as an account at the `pay` service. */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 
@@ -96,7 +90,7 @@ const diner = (id: string): ClientSettings => ({
 
 const CROWD = Array.from({ length: 60 }, (_, i) => `diner-${i + 1}`);
 const DINERS = ['meera', 'kabir', ...CROWD];
-/** True if this client's dish is sold out: that of client Kabir, and of one in five background clients. */
+/** True if this client orders a sold-out dish: Kabir does, and so does every fifth background client. */
 const isSoldOut = (id: string): boolean => id === 'kabir' || CROWD.indexOf(id) % 5 === 4;
 
 const service = (host: string, keys: KeySettings, first: (diner: string) => number) => ({

@@ -59,7 +59,6 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/** The times at which expected results are measured. */
 const AT = {
   unrepaired: MOVE - 2 * SECOND - 1,
   repaired: MOVE - ms(1300),
@@ -85,8 +84,7 @@ const UNNOTICED: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  // Expected unanswered requests: 60 a second for 11.7 s of the 12 s copy. Those in its last 0.3 s are queued and then
-  // answered.
+  // The 12 s copy leaves 60 requests/s x 11.7 s unanswered; those of its last 0.3 s are queued instead.
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
@@ -107,10 +105,10 @@ export const CLAIMS: Claim[] = [
     'moved',
     ['median-before', [8, 12]],
     ['median', [55, 95]],
-    // 60 requests a second for the 0.1 s of the cut-over: 6, give or take twice its square root.
+    // Requests delayed by the cut-over: 60 requests/s x 0.1 s = 6, plus or minus two standard deviations.
     ['held', [1, 12]],
   ),
-  // At least an ordinary payment after the move; at most one that was also held for the 0.3 s of `gather`.
+  // The slowest request takes from 55 ms (a normal payment) to 400 ms (one queued 300 ms at cut-over).
   ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [55, 400]]),
   // Replication lag grows to 10 s during the 10 s partition, and is back to one batch interval after the heal.
   ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
@@ -118,7 +116,7 @@ export const CLAIMS: Claim[] = [
   ...about('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
   // The cut-over is aborted, so latency stays local: 2 to 4 ms of network access plus 5 ms of disk.
   ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
-  // The new hosts are overloaded: they handle 20 inputs/s but get 60 requests/s.
+  // The new hosts are overloaded: they can handle 20 messages/s but get 60 requests/s.
   ...about('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),
   // Requests go unanswered during two elections: after the mode switch, and when Mumbai stops voting.
   ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),

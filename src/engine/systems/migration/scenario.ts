@@ -131,7 +131,8 @@ export const migration: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // Services `old`, `new` and `app` serve only dual writes. They come first, as the map shows a host's first service.
+    // Only the dual-write strategy uses `old`, `new` and `app`. They are listed first because the map shows each host's
+    // first service.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
     app: {
@@ -147,7 +148,7 @@ export const migration: Scenario = {
         members: OLD,
         shipEvery: Object.fromEntries(NEW.map((id) => [id, ms(500)])),
         ...ELECTIONS,
-        // Long enough to hold requests during the cut-over.
+        // How long a request may wait for a leader: long enough to outlast the cut-over.
         gather: ms(300),
       },
     },

@@ -38,8 +38,7 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // The payment service stays in CP mode, so its one client at the cut-off site (Andheri) is refused for 75 of the
-    // run's 178 s.
+    // Payments stay in CP mode, so the client at cut-off Andheri is refused for 75 of the run's 178 s.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];
@@ -49,14 +48,13 @@ export const CLAIMS = [
   // Only one link is cut, so traffic is rerouted through Vashi.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
-  // The cut-off site is refused for 25 of 178 s. It then runs in AP mode for 50 s, and the roughly 100 writes that it
-  // accepts are lost.
+  // The cut-off site is refused for 25 of the run's 178 s, then accepts about 100 writes in AP mode, which are lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
   under('story')('story-violations', 'violations', [150, 250]),
-  // Without a mode switch, Andheri is refused for 75 of 178 s.
+  // Without a mode switch, the cut-off site (Andheri) is refused for 75 of the run's 178 s.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // Andheri is refused for only 10 of 178 s.
+  // With this strategy, the cut-off site (Andheri) is refused for only 10 of the run's 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
   // This strategy's max-register is not checked for linearizability, so violations are not asserted.

@@ -61,7 +61,7 @@ const customers = PLACES.flatMap((site, place) =>
     person(`${site}-${n}`, site, 'orders', {
       keys: ordersAt(place),
       change: 'add',
-      // The four order states: placed, cooked, on its way, delivered.
+      // Order statuses 0 to 3 stand for placed, cooked, on its way and delivered.
       payMin: 0,
       payMax: 3,
     }),
@@ -93,10 +93,7 @@ const decisions = (off: boolean): Setting[] => [
   { path: 'timeline.to-cp.off', value: off },
 ];
 
-/**
- * Clients write their send time, as a stand-in for an order status that only advances. With just four statuses,
- * orders would reach the last one too early.
- */
+/** Clients write the current time as an ever-increasing order status; four fixed statuses would run out too soon. */
 const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
   { path: `clients.${id}.workload.blind`, value: true },
   { path: `clients.${id}.workload.writesTime`, value: true },

@@ -58,8 +58,7 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // A cross-check that should be 0: rupees acknowledged, minus rupees debited, minus the mismatches found payment by
-  // payment.
+  // Should be 0: the rupees acknowledged but not debited must equal the sum of per-payment mismatches.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -74,8 +73,7 @@ const escrow = on({ variant: 'wallet', strategy: 'shared-out' });
 const majority = on({ variant: 'wallet', strategy: 'majority' });
 
 export const CLAIMS = [
-  // Of about 440 payments, only a few fail: those during the partition that would exceed a city's Rs 300 limit per
-  // wallet.
+  // Few payments fail: only those that exceed a city's Rs 300 per-wallet limit during the partition.
   merged('merge-answered', 'wallet-availability', [0.98, 1]),
   merged('merge-failed', 'failed-below-limit', 0),
   // The client's own city replies: 1 to 2 ms each way.
@@ -85,7 +83,7 @@ export const CLAIMS = [
   // The two clients sharing a wallet each pay Rs 200 from its Rs 300. Both succeed, leaving -100.
   merged('merge-family-paid', 'family-paid', 2),
   merged('merge-family-left', 'family-balance', -100),
-  // The later write wins, and includes only its own payment.
+  // Under last-write-wins both payments succeed, but the balance reflects only the later one.
   lastWriteWins('lww-family-paid', 'family-paid', 2),
   lastWriteWins('lww-family-left', 'family-balance', 100),
   lastWriteWins('lww-family-lost', 'family-lost-rupees', 200),
@@ -94,8 +92,8 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Few wallets are overdrawn: only 20 are used on both sides of the partition, and each holds about Rs 380 while its
-  // two clients spend about Rs 180 each.
+  // Few wallets are overdrawn: only 20 are used on both sides, and spending (Rs 360 on average) is below the balance
+  // (Rs 380).
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
   // Only two cities pay from each wallet, so an overdraft cannot exceed one city's limit.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
@@ -114,15 +112,14 @@ export const CLAIMS = [
   merged('cards-offline', 'offline-sales', [5, 25]),
   merged('cards-above-floor', 'offline-above-floor', 0),
   merged('cards-need-line', 'sales-refused-at-limit', 1),
-  // After a sale of Rs 400 from Rs 500, the balance cannot cover a second sale of Rs 300, but the terminal
-  // approves it offline because it is below the floor limit.
+  // The terminal approves a Rs 300 sale with only Rs 100 left, as it is below the offline (floor) limit.
   merged('cards-family-paid', 'family-card-paid', 2),
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),
   merged('neft-paid-in-cut', 'orders-posted', 0, { at: CUT.to }),
-  // The first batch after the partition heals is at 60 s.
+  // Bank transfers are posted by the first batch after the heal, which runs at 60 s.
   merged('neft-paid-after', 'orders-posted', 1, { at: ms(62_000) }),
-  // Replicas converge within a second, because hints are sent as soon as their owner is heard from again.
+  // Replicas converge within 1 s, because hinted handoff starts as soon as a replica is reachable again.
   merged('all-agree', 'convergence', [0, 1000]),
   merged('merge-unexplained', 'unexplained-rupees', 0),
   lastWriteWins('lww-unexplained', 'unexplained-rupees', 0),

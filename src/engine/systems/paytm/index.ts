@@ -7,8 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const PAYTM: SystemRecord = {
   scenario: paytm,
   teaches: 'conflicts',
-  // A variant with only the wallet service, since cards and bank transfers (NEFT) do not depend on the wallet's
-  // strategy.
+  // Runs only the wallet service: cards and bank transfers do not depend on the wallet's strategy.
   variants: { wallet: { only: { service: 'wallet' } } },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,

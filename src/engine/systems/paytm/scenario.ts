@@ -48,7 +48,7 @@ export const NORTH_OFF = [
 ];
 export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
-/** Maximum rupees that a city may approve from one wallet before all other cities have confirmed them. */
+/** Maximum rupees of payments from one wallet that a city may approve before all other cities confirm them. */
 export const LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 export const BATCH = 10 * SECOND;
@@ -79,7 +79,7 @@ const person = (id: string, way: Way, city: string): ClientSettings => ({
   deadline: way === 'cards' ? 5 * SECOND : 2 * SECOND,
 });
 
-/** The two user-driven clients, from south to north, the order of their phone screens beside the map. */
+/** The two user-driven clients, in the order in which their phone screens appear beside the map. */
 const FAMILY = [
   ['divya', 'bengaluru'],
   ['kabir', 'delhi'],
@@ -113,7 +113,6 @@ const CROWD: readonly ClientSettings[] = [
 
 const CLIENTS = [...PHONES, ...CROWD];
 
-/** Initial balances of the keys used by the clients of these services. */
 const keysAt = (services: readonly string[], balance: (key: string) => number) =>
   Object.fromEntries(
     CLIENTS.filter(({ service }) => services.includes(service))

@@ -131,7 +131,7 @@ export const STORY: SystemStory = {
     {
       id: 'crowd',
       ...WALLETS,
-      // Show a wallet used from both Delhi and Bengaluru, which they overdraw with the app's default seed.
+      // Show a wallet that clients in Delhi and Bengaluru together overdraw under the default seed.
       view: { service: 'wallet', key: `${WALLET}-32` },
       from: CUT.from,
       steps: [

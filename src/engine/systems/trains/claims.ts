@@ -10,10 +10,7 @@ const inCut = { ...reads, from: 'partition', to: 'heal' } as const;
 const north = { ...inCut, site: NORTH };
 const south = { ...inCut, site: ['churchgate', 'mumbai-central', 'dadar'] };
 const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
-/**
- * Selects northern requests from 500 ms into the partition on, which leaves time to detect it or to elect a new
- * leader.
- */
+/** Northern requests, skipping the partition's first 500 ms to allow for failure detection or an election. */
 const noticed = { ...north, from: CUT.from + ms(500) };
 /** Selects requests only from 1 s into the partition on, because a leader election may be needed first. */
 const led = { ...fromDadar, from: CUT.from + ms(1000) };
@@ -58,8 +55,7 @@ export const CLAIMS = [
   wholeCp('whole-cp-behind', 'stale-reads', 0),
   wholeAp('whole-ap-answered', 'read-availability', 1),
   wholeAp('whole-ap-slowest', 'slowest-read', [0, 5]),
-  // Few reads are stale: each of the 11 announcements reaches all replicas within 24 ms, and a read rarely falls in
-  // that window.
+  // Few reads are stale, because each of the 11 writes reaches all replicas within 24 ms.
   wholeAp('whole-ap-behind', 'stale-reads', [0, 6]),
   // Expected requests: 8 passengers × 19.5 s ÷ one read every 2.5 s.
   cutCp('cut-cp-north-asked', 'north-requests', [50, 75]),
@@ -70,8 +66,7 @@ export const CLAIMS = [
   // Reads are stale from the first announcement after the cut, which comes 0 to 6 s into the partition.
   cutAp('cut-ap-north-behind', 'north-stale-reads', [38, 70]),
   cutAp('cut-ap-north-oldest', 'north-staleness', [0, 20_000]),
-  // The boards refuse reads once their data may be 10 s old (`darkAfter`), so they answer for half of the 20 s
-  // partition.
+  // Replicas refuse reads once their data may be 10 s old, so they answer for half of the 20 s partition.
   cutBounded('dark-north-answered', 'north-availability', [0.35, 0.65]),
   cutBounded('dark-north-oldest', 'north-age', [0, 10_000]),
   cutBounded('dark-older-than-told', 'age-violations', 0),

@@ -1,7 +1,6 @@
 /**
- * Five station boards on Mumbai's Western line, one replica each, linked in a chain so that any cut is a
- * partition. At 8 ms per link, Churchgate to Borivali takes 32 ms, within the 15 to 40 ms assumed between two
- * zones of Mumbai.
+ * Five station display boards in Mumbai, one replica each, linked in a chain so that any cut is a partition. Links take
+ * 8 ms, so the 32 ms end to end is within the 15 to 40 ms assumed across Mumbai.
  */
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';
@@ -28,7 +27,7 @@ const at = (station: string, id: string, more: Partial<ClientSettings>): ClientS
   ...more,
 });
 
-/** The announcing client that the user drives. The control room is a separate client that announces automatically. */
+/** The user-driven client that announces trains. A separate client, the control room, does so automatically. */
 export const announcer = at('mumbai-central', 'announcer', { key: 'expected' });
 
 const PASSENGERS = 4;
@@ -49,7 +48,7 @@ const passengers = HOSTS.flatMap((station) =>
   ),
 );
 
-/** Blind writes of the minutes until the next fast train. */
+/** A workload that overwrites the number of minutes until the next fast train. */
 const announces: Workload = {
   kind: 'open-loop',
   keys: ['expected'],

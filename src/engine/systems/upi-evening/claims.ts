@@ -45,14 +45,11 @@ const IN_THE_CUT = { at: ms(90_000) };
 export const CLAIMS = [
   whole('whole-answered', 'payment-availability', [0.99, 1], ALL_FINISHED),
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
-  // A payment takes three commits of 24 to 28 ms, two calls to banks, and 5 ms of service time for each of nine
-  // messages, at a load of 12 payments/s.
+  // Expected latency: three commits of 24 to 28 ms, two bank calls, and nine messages at 5 ms each.
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // Expected timeouts: 8 payments/s x 19 s. The bank is cut off for 30 s, but payments from the last 11 s are saved by
-  // a retry after the heal.
+  // Expected timeouts: 8 payments/s x 19 s. Payments in the 30 s partition's last 11 s succeed on a retry.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // About half of the timed-out payments are paid in the end: those in which the cut-off bank is the payee's
-  // rather than the payer's.
+  // About half of the timed-out payments complete later: those where the cut-off bank is the payee's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
   // The last payment resolves about 20 s after the heal: a retry just before the heal fails, and the backoff is then 20
@@ -73,13 +70,11 @@ export const CLAIMS = [
     ...BYSTANDERS_FINISHED,
     mean: [0.7, 1],
   }),
-  // Only payments from the partition's first 6 s (8 a second) time out in bulk; the circuit breaker then opens and lets
-  // one through at a time.
+  // About 48 payments time out (8/s x 6 s) before the circuit breaker opens; few get through after that.
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
   // No client times out: without a yes vote the coordinator aborts after 6 s, whatever the bank replies later.
   cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
-  // Expected in-doubt payments when the partition starts: 8 payments/s x the 140 ms that a bank waits for the two-phase
-  // commit decision, or about one.
+  // About one payment is in doubt at the cut: 8 payments/s x the 140 ms a bank awaits the commit decision.
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
   // Money is created: for 30 s, 4 payments/s of Rs 255 are credited to the payee and, as the reply is lost, also
@@ -88,8 +83,7 @@ export const CLAIMS = [
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('two-phase')('lost-two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // 8 requests/s against a bank's capacity of 5, for 60 s: about 165 are declined. Half of those were already
-  // debited and are refunded.
+  // A bank that handles 5 requests/s gets 8 for 60 s. About 165 fail; half were already debited and are refunded.
   wholeUnder('slow-bank')('slow-given-back', 'refunded', [50, 115], ALL_FINISHED),
   wholeUnder('slow-bank-limit')('limit-given-back', 'refunded', [0, 3], ALL_FINISHED),
 ];

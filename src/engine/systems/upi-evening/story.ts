@@ -34,7 +34,7 @@ export const STORY_READINGS: Readings = {
 };
 
 const BEGINS = CUT.from - ms(8000);
-/** Converts simulated time to milliseconds since the start of the demonstration. */
+/** Converts simulated time to milliseconds since the start of the demo. */
 const at = (time: Micros): number => (time - BEGINS) / 1000;
 const [CUT_AT, HEALED_AT] = [at(CUT.from), at(CUT.to)];
 const FIRST_PENDING = CUT_AT + 15_000;

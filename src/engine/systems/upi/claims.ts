@@ -13,10 +13,9 @@ const twoPhase = (variant: string) => onOne({ variant, strategy: 'two-phase' });
 const RELEASED = { at: { reading: 'prepared', equals: 0, every: ms(10) } };
 
 export const CLAIMS = [
-  // A new coordinator releases the locked money within 3 s, which allows for three elections of 0.4 to 0.8 s each.
+  // A new coordinator releases the locked funds within 3 s, enough for three elections of 0.4 to 0.8 s.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),
   twoPhase('alone')('alone-holds', 'since-crash', [20_000, 60_000], RELEASED),
-  // Control case: if the only coordinator never returns, a payment does stay pending, which shows that the metric
-  // can detect it.
+  // Control case: if the only coordinator never restarts, the metric must report a pending payment.
   onOne({ variant: 'alone-gone' })('alone-pending', 'pending', 1),
 ];

@@ -94,8 +94,8 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 
 /** Schedules on which clients poll the status of a Pending payment. */
 export const CHECKS = {
-  // The official schedule (NPCI circular of April 2025, as reported): first check after 90 s, three at most. The
-  // times of the other two, 180 and 360 s, are our assumption.
+  // The official schedule (NPCI circular, April 2025, as reported): at most three checks, the first at 90 s. We assume
+  // 180 and 360 s for the others.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
   // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (according to NPCI's
@@ -103,10 +103,7 @@ export const CHECKS = {
   storm: { first: ms(500), pause: ms(500), growth: 1, most: 1000 },
 } as const satisfies Record<string, Checks>;
 
-/**
- * The circuit breaker opens after five timeouts in a row, and lets one trial request through 5 s after the most recent
- * timeout.
- */
+/** The circuit breaker opens after five consecutive timeouts, and allows a trial request 5 s after the last. */
 export const BREAKER = { after: 5, pause: 5 * SECOND } as const;
 
 const within = (path: string, values: Readonly<Record<string, number>>): Setting[] =>
@@ -146,10 +143,7 @@ const SIDES = [
 /** A one-way partition: the Bengaluru bank receives requests, but its replies are lost. */
 export const ANSWERS_LOST = { id: 'answers-lost', fibres: BANK_LINE, oneWay: true, groups: SIDES };
 
-/**
- * Builds the scenario with the three named customers, plus background customers who pay according to the given
- * workload.
- */
+/** Builds the scenario with three named clients plus the background clients in `crowd`. */
 export const network = (
   name: string,
   duration: number,

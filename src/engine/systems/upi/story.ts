@@ -44,10 +44,7 @@ export const STORY_READINGS: Readings = {
   },
 };
 
-/**
- * Closing sentences on whether money was conserved. None applies while a bank is down, since the total is then
- * unknown.
- */
+/** Closing sentences on whether money was conserved. None matches while a bank is down, as the total is unknown. */
 export const MONEY_ENDINGS: readonly Ending[] = [
   { if: [['money-created', 'is', 0]], say: 'end.money-conserved', continues: true },
   { if: [['money-created', '>=', 1]], say: 'end.money-created', continues: true },
@@ -60,7 +57,7 @@ const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: BANK_LINE });
 const repair = { kind: 'repair' } as const;
 const TAP = 500;
-/** A pause at the time when the client has timed out and its first status check has been answered. */
+/** Pauses the demo once the client has timed out and its first status check has been answered. */
 const PENDING = pause(TAP + 17_000);
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };
@@ -82,8 +79,7 @@ export const STORY: SystemStory = {
         cut,
         step(TAP, pays('meera', 'divya'), 'try.pending.1'),
         PENDING,
-        // Repair the link just before the payment switch's next retry (21 s after the payment starts); the client's
-        // status check follows a second later.
+        // Repair the link just before the payment switch retries at 21 s; the client polls a second later.
         step(20_000, repair, 'try.pending.2'),
       ],
       endings: withBalances('end.pending'),

@@ -1,4 +1,4 @@
-/** Claims that a faster network lowers the latency cost of CP, but not its loss of availability in a partition. */
+/** Expected results: a faster network lowers CP's latency, but not its unavailability in a partition. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -42,7 +42,7 @@ const about = (time: number): Range => [
 ];
 /** Availability of a site that is refused throughout the partition: 39 of the 59 s of traffic lie outside it. */
 const OUTSIDE_PARTITION: Range = [0.65, 0.67];
-/** The 33 to 35 % of Delhi's 2,950 requests that fall within the partition. */
+/** Expected number of Delhi's requests during the partition: 33 to 35 % of its 2,950. */
 const THOUSAND: Range = [970, 1035];
 /** Means "at least 800": the upper bound exceeds any run's request count. */
 const AT_LEAST_800: Range = [800, 12_000];
@@ -55,13 +55,11 @@ export const CLAIMS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
-  // Each network hop takes 1 µs. A payment needs 4 hops to its replica and back; CP adds 6 to reach the leader and
-  // 6 for its majority.
+  // At 1 µs per hop, an AP payment takes 4 hops. CP adds 6 to reach the leader and 6 to reach a majority.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
 
-  // CP's extra latency comes from the distance between cities, so a faster mobile radio does not reduce it, but
-  // straighter fibre does.
+  // CP's extra latency comes from inter-city distance, so straighter fibre reduces it but faster radio does not.
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
@@ -90,8 +88,8 @@ export const CLAIMS = [
   cutCp('low-satellites')('low-delhi', 'delhi-availability', [0.99, 1]),
   // Delhi gets no answers: one round trip over the satellite takes 480 ms, and the client deadline is 250 ms.
   cutCp('high-satellite')('high-delhi', 'delhi-in-partition', 0, BEFORE_HEAL),
-  // In each run the south gets nearly all its answers or none. It gets none if the leader is in Delhi, which is
-  // seldom replaced because its heartbeats still get through.
+  // The south's availability is near 0 or 1 per run. It is 0 if the leader is in Delhi: commits are too slow, but
+  // heartbeats still arrive and prevent an election.
   cutCp('high-satellite')('high-south', 'south-in-partition', [0, 1], {
     ...BEFORE_HEAL,
     mean: [0.2, 0.8],

@@ -27,8 +27,7 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // This slider copies each strategy's settings instead of selecting it, because a run can select only one strategy
-      // and the delay slider does that.
+      // Copy each strategy's settings: a run can select only one strategy, and the `network` slider does that.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

@@ -20,7 +20,7 @@ export const WHATIF: SystemRecord = {
   variants: {
     cp: {},
     ap: { settings: [AP] },
-    // Latency under CP depends on the leader's city, which the seed would otherwise choose.
+    // Fix the leader's city in each variant, because CP latency depends on it and it is otherwise random.
     'whole-mumbai': { settings: [...WHOLE, leader('mumbai-1')] },
     'whole-delhi': { settings: [...WHOLE, leader('delhi-1')] },
     'whole-bengaluru': { settings: [...WHOLE, leader('bengaluru-1')] },

@@ -7,7 +7,6 @@ import { NO_CROWD, cable, ms } from '../../scenario/common.ts';
 import { INDIA_CUTS, INDIA_FIBRES, india } from '../../scenario/library/india.ts';
 import type { Scenario, Setting } from '../../scenario/types.ts';
 
-/** The first of the background clients' wallets. */
 const WALLET = 'family-1';
 
 const DELHI_OFF = INDIA_CUTS[0]!;
@@ -91,8 +90,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // These two strategies model quantum entanglement: it gives cities a shared coin toss but no messages, so it can
-    // only pick which one is the sole voter.
+    // Quantum entanglement gives cities a shared coin toss but no messages. These strategies use the toss to pick the
+    // sole Raft voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

@@ -20,18 +20,14 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /**
-   * A variant in which each post is read half a replication interval (plus network delay) after it is written, so about
-   * half the reads miss it.
-   */
+  /** Reads each post half a replication interval (plus network delay) after its write, so half the reads miss it. */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({
         path: `clients.${who}-*.follows.after`,
         value: ms(after),
       })),
-      // Stop posting at 100 s. Of later posts, only the earlier ones would be read before the run ends, which would
-      // bias the result.
+      // Stop posting at 100 s, so that every post is read before the run ends and the sample is unbiased.
       postsEndAt(ms(100_000)),
     ],
   },
@@ -107,8 +103,8 @@ const half = on('half-batch', 'eventual');
 const mumbaiOff = on('mumbai-off', 'session', HEAL);
 const routesStay = on('routes-stay', 'session');
 
-// In the `half` claims, about half the reads miss a new post. One run has few such reads, so its allowed range (first)
-// is wider than that of the mean over all runs (second).
+// Each `half` claim expects about half the reads to miss a new post. Its ranges are for one run and for the mean of all
+// runs.
 export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
@@ -135,6 +131,6 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  // The repair is at 90 s. The next far batch leaves at 100 s, and is up to 45 ms on its way, or three times that.
+  // Replicas converge just over 10 s after the heal at 90 s: the next batch to distant regions leaves at 100 s.
   routesStay('agreed', [10_000, 10_200]),
 ];

@@ -9,7 +9,6 @@ import type { Partly } from './partly.ts';
 import type { Terms } from './terms.ts';
 
 interface Brief {
-  /** Formats a value briefly, for its label on the map. */
   readonly sign: (n: number) => string;
   /** The label of the write button on a client's phone screen. `which` is the label beside the choice of amounts. */
   readonly button: (n: number) => string;
@@ -145,7 +144,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/** Renames the AP mode for replicas that refuse stale reads, where "Always answer" would be false. */
+/** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

@@ -143,7 +143,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/** Renames the AP mode for replicas that refuse stale reads, where "Always answer" would be false. */
+/** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

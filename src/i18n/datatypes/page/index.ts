@@ -5,7 +5,7 @@ import { withOverrides } from './partly.ts';
 import { termsOf } from './terms.ts';
 import type { TermTemplates } from './terms.ts';
 
-/** `darkens` is true if replicas stop answering once their data is too stale. Rejects if the messages fail to load. */
+/** Adapts the messages `words` to a kind of value. `darkens` is true if replicas refuse reads once too stale. */
 export async function wordsAbout(
   words: Messages,
   language: Language,

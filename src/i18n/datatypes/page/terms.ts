@@ -4,7 +4,7 @@ import { count } from '../../format.ts';
 /** In these templates, `#` stands for the number, and `one|other` gives the singular and plural forms. */
 export type TermTemplates = Readonly<
   Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>> & {
-    /** Formats the number in `value`. */
+    /** Formats the number that replaces `#` in the `value` template. */
     format?: ((n: number) => string) | undefined;
   }
 >;

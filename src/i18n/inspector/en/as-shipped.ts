@@ -3,7 +3,7 @@ import { count, duration, span } from '../../format.ts';
 export const asShipped = {
   title: 'Compared with the original systems',
   lead: 'Some of our defaults differ from those that etcd, Cassandra or Amazon’s Dynamo ship with. That can make a mode look better than it is.',
-  /** Labels for switching to the real systems' default settings, for switching back, and for the resulting state. */
+  /** Labels for the "As shipped" option, which applies the real systems' default settings. */
   set: 'As shipped',
   back: 'Ours again',
   replays: 'Replays the same interventions.',

@@ -1,4 +1,4 @@
-/** Text about the longest-chain and Tendermint protocols, for the event log, diagram, inspector and model description. */
+/** Text about the longest-chain and Tendermint protocols. */
 import { plural } from '../../format.ts';
 
 interface Event {

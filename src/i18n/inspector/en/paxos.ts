@@ -1,4 +1,3 @@
-/** Text about Paxos, for the event log, the space-time diagram, the inspector and the model description. */
 interface Attempt {
   readonly place: string;
   /** The name of the operation. */

@@ -46,10 +46,7 @@ export const en = {
     failedCheck: 'nothing was shown',
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
-    /**
-     * Says that too little is `left`. That can happen even if `left` exceeds `asked`, when each replica may sell only
-     * its own share of a stock.
-     */
+    /** Why a request was declined. `left` may exceed `asked` if each replica can sell only its own share of a stock. */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     undone: 'Undone',
     wasConfirmed: 'had been confirmed',

@@ -2,7 +2,6 @@ import { count, duration, exactMoment, rupees, plural } from '../../format.ts';
 import { seconds } from '../../grammar/hi-latn.ts';
 import type { AnswerMessages } from './en.ts';
 
-/** Formats a simulated time colloquially, e.g. "2.6 second". */
 const second = (micros: number): string => `${(micros / 1_000_000).toFixed(1)}\u00a0second`;
 
 export const hiLatn: AnswerMessages = {

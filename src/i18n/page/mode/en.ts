@@ -28,7 +28,7 @@ export const en = {
     notAllHear: 'No cable is cut, but not every replica hears every other.',
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,
-    /** For sites without a replica that are cut off while all replicas are still connected. */
+    /** Shown when sites without a replica are cut off, while the replicas can still reach each other. */
     stranded: (p: { names: string; many: boolean }) =>
       `${isCutOff(p.names)} Whoever is there reaches no replica.`,
     cpOneSide: (p: { cut: string; without: string }) =>

@@ -175,7 +175,7 @@ export const en = {
     }) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
-    /** `phones` is true if the key shown on the map is the one used by the clients that the user drives. */
+    /** Says which key the map shows. `phones` is true if it is the key of the user-driven clients. */
     signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
       `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,
     signsShowShort: (p: { of: number; wallets: boolean }) =>
@@ -191,7 +191,7 @@ export const en = {
     queue: (p: { place: string; length: number }) => `Queue at ${p.place}: ${p.length}`,
     differ: 'differ',
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
-    /** Shown on the map in place of a station display board's value when its replica cannot answer. */
+    /** Shown on the map instead of a train display board's value when its replica refuses reads. */
     wait: 'Wait',
     noCopy: 'no replica',
     city: (p: { place: string; copies: number; tellings: string }) =>

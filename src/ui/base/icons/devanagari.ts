@@ -1,9 +1,6 @@
 /**
- * SVG outlines of the few Devanagari words shown before the font can load. From Noto Sans Devanagari (OFL-1.1,
- * credited in NOTICE.txt), shaped with HarfBuzz: 500 units per em, baseline at 0, relative coordinates (a third
- * shorter).
- *
- * They are inlined once in the HTML and referenced from there, to keep them out of the script bundle.
+ * SVG outlines of the few Devanagari words shown before the font loads, inlined in the HTML to keep them out of the
+ * bundle. From Noto Sans Devanagari (OFL-1.1, see NOTICE.txt), shaped with HarfBuzz: 500 units per em, baseline at 0.
  */
 import { DRAWN } from './drawn.tsx';
 

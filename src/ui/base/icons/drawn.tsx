@@ -1,7 +1,4 @@
-/**
- * Renders known Devanagari words as SVG outlines. They appear before Hindi is selected, when a device without the
- * script would show boxes.
- */
+/** Renders a few Devanagari words as SVG outlines, so that they show even on a device with no Hindi font. */
 import './drawn.css';
 
 /** The id and width of each word's inlined outline (`devanagari.ts`). */

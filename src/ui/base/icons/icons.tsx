@@ -1,4 +1,4 @@
-/** Decorative icons, always shown beside text. Each state has its own shape, so colour is redundant. */
+/** Decorative icons, always shown beside text. States differ by shape, not only by colour. */
 import type { ReactNode } from 'react';
 
 interface Box {
@@ -102,7 +102,10 @@ export function OutcomeMark({ kind }: { readonly kind: MarkKind }) {
 
 export type Track = 'fits' | 'contradicts' | 'unknown';
 
-/** Verdict icon: a single track (linearizable), a crossed-out fork (violated) or a dashed ring (unknown). */
+/**
+ * Icon for the linearizability result: a single track (holds), a crossed-out fork (violated) or a dashed ring
+ * (unknown).
+ */
 export function TrackIcon({ kind }: { readonly kind: Track }) {
   return (
     <Icon width={44} height={44} className="track-icon">

@@ -1,4 +1,4 @@
-/** The stack of panels that led to the open one, used for its Back button and to find the row that opened it. */
+/** The stack of panels that led to the open one, used by its Back button. */
 import { createContext } from 'react';
 import { isPage } from '../../../store/state/destinations.ts';
 import { panelOf } from '../../../store/state/panels.ts';
@@ -14,8 +14,8 @@ export interface PanelStack {
 export const EMPTY_PANEL_STACK: PanelStack = { before: [], left: null };
 
 /**
- * The stack after navigating from `open` to `next`: pops back to `next` if it is in the stack, else pushes.
- * Opening a full-page panel empties the stack.
+ * Returns the stack after going from `open` to `next`: pops back to `next` if present, else pushes. A full-page panel
+ * empties it.
  */
 export function nextPanelStack(
   stack: PanelStack,

@@ -1,7 +1,4 @@
-/**
- * The single open panel: a native dialog over the right column (a sheet on phones). Opening another panel replaces
- * it. A modeless panel leaves the map and the bar usable while the run plays.
- */
+/** The one open panel: a dialog over the right column, or a bottom sheet on phones. */
 import { use, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isModeless, isOfOneRun, panelOf } from '../../../store/state/panels.ts';
@@ -31,8 +28,7 @@ export function Panel(props: {
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // Use a native modal dialog for a side-by-side run's panel. The emulated modal makes `.stage` inert, which would
-  // disable this panel, as it is inside `.stage`.
+  // A compared run's panel is inside `.stage`, which our emulated modal makes inert, so use a native modal.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelStackContext);
@@ -41,7 +37,7 @@ export function Panel(props: {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
-    // After going back to a list, focus the row that opened the previous panel.
+    // After Back, focus the row that had opened the panel just left.
     const rows = left && `[data-panel=${left}], [data-panel=${panelOf(left)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, left]);
@@ -60,7 +56,6 @@ export function Panel(props: {
       onClick={(event) => {
         if (modal && event.target === dialog.current) close();
       }}
-      // A modeless panel closes on Escape only while the focus is inside it.
       onKeyDown={(event) => {
         if (modeless && event.key === 'Escape') close();
       }}
@@ -92,10 +87,7 @@ export function Panel(props: {
   );
 }
 
-/**
- * In the side-by-side view, names the run that the panel describes. The number is needed because several runs may
- * use the same mode.
- */
+/** In the side-by-side view, labels the panel with its run's number and name, as runs may share a mode. */
 function SystemLabel() {
   const isComparing = useApp(
     ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),

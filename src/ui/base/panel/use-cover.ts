@@ -1,7 +1,4 @@
-/**
- * Emulates `showModal` (the page is inert, Escape closes the panel from anywhere) but leaves the header active,
- * because its links must work over every panel.
- */
+/** Emulates `showModal` (inert page, Escape closes) but keeps the header's links usable. */
 import { useEffect } from 'react';
 import { useActions } from '../context.ts';
 

@@ -19,7 +19,7 @@ import { PageTools } from '../navigation/page-tools.tsx';
 import { TrafficChoice } from './traffic.tsx';
 import './bar.css';
 
-/** The timeline scrubber on the bottom bar's edge. Lazy-loaded because the guided intro does not show it. */
+/** The timeline scrubber is lazy-loaded because the guided intro does not show it. */
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
 
 const loadPresenterView: Load<ComponentType> = async () =>
@@ -28,10 +28,7 @@ const loadPresenterView: Load<ComponentType> = async () =>
 const loadHops: Load<ComponentType> = async () =>
   (await import('../caption/hop-caption.tsx')).HopCaption;
 
-/**
- * Lazy-loads the guided intro's prediction questions. Not used in presenter view, where the presentation has its
- * own questions.
- */
+/** Lazy-loads the guided intro's prediction questions. Presenter view has its own. */
 const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
 
 export function Bar() {
@@ -109,8 +106,7 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // The guided intro is prompting for the pay button or mode selector. Wide screens highlight that control, so this
-  // duplicate button is hidden there.
+  // Wide screens already highlight the pay button or mode selector, so they hide the bar's duplicate button.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -138,15 +134,13 @@ function OpeningBar() {
       />
       {!room && bet && createElement(bet)}
       {label !== null && (
-        // `key` remounts the button for each prompt, so that a press begun under one prompt cannot trigger the next
-        // one's action.
+        // `key` remounts the button, so that a press begun under one prompt cannot trigger the next prompt's action.
         <button
           key={asked}
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Ignore a repeat click (`detail` of 2 or more) unless the prompt is Next, so that rapid clicks on
-            // Next cannot trigger the payment or cut that follows.
+            // Ignore repeat clicks except on Next, so that rapid clicks cannot trigger the payment or cut after it.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >
@@ -158,7 +152,7 @@ function OpeningBar() {
   );
 }
 
-/** True if any of the runs on screen has a fault. One button repairs all side-by-side runs. */
+/** True if any of the runs on screen has a fault. */
 const isBroken = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
     const { slice, scenario } = store.getState();

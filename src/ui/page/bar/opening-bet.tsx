@@ -1,7 +1,4 @@
-/**
- * The guided intro's two optional prediction questions. They appear in the bottom bar when no action is prompted, do
- * not pause the run, and are graded against its actual result.
- */
+/** The guided intro's two optional prediction questions, graded against the run's actual result. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { ASHA_AMOUNT } from '../../../store/opening/opening-steps.ts';

@@ -18,7 +18,7 @@ export function TrafficChoice() {
   const room = useScreen((state) => state.room);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Prefer the run's setting, so that the choice shows immediately while the replay is in progress.
+      // Prefer the run's setting to the scenario's value, which updates only after the replay.
       scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),

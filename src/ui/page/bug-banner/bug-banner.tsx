@@ -1,7 +1,4 @@
-/**
- * A striped page frame shown while any run on screen has an injected bug, with the bug's name and a button to
- * remove it. Screen readers are told when it appears and disappears.
- */
+/** A striped frame shown while a run has an injected bug, with the bug's name and a button to remove it. */
 import { useState } from 'react';
 import type { App } from '../../../store/state/app.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
@@ -21,7 +18,7 @@ export function BugBanner() {
   const apps = useSystems();
   const names = useEverySystem(namesIn);
   const bugs = names === '' ? [] : names.split(' ');
-  // Announce the fix only if a bug was enabled earlier.
+  // Remember that a bug was enabled, so that screen readers are told when it is removed.
   const [wasBroken, setWasBroken] = useState(false);
   if (names !== '' && !wasBroken) setWasBroken(true);
   const locked = useApp((state) => state.lock !== 'none');

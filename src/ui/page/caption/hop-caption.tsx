@@ -1,7 +1,4 @@
-/**
- * Captions for playing the guided intro one network hop at a time: describes the result of each hop, and skips
- * hops that have nothing new to report.
- */
+/** Captions the guided intro one network hop at a time, skipping hops with nothing new to report. */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../../engine/index.ts';
@@ -14,10 +11,7 @@ import { useActions, useApp, useShell, useMessages } from '../../base/context.ts
 import { useLazy } from '../../base/lazy.ts';
 import { captionText } from '../../text/caption-text.ts';
 
-/**
- * How long a network hop with nothing to report is shown before advancing: enough to see that messages move and no
- * press is needed.
- */
+/** How long a network hop with nothing to report stays on screen before playback advances by itself. */
 const SKIP_DELAY_MS = 250;
 
 /** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
@@ -53,10 +47,7 @@ function Hop({ inside }: { readonly inside: InsideMessages }) {
   return null;
 }
 
-/**
- * In step-by-step playback, shows `sentence` as the caption for a network hop, or advances automatically if there is
- * nothing new to say.
- */
+/** Shows `sentence` as the caption of a network hop, or advances automatically if it is not new. */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
   const words = useMessages();
@@ -68,10 +59,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /**
-   * The last caption shown and the playhead at which it appeared. Playback does not advance automatically from that
-   * playhead.
-   */
+  /** The last caption shown, and the playhead at which it appeared. Auto-advance stops at that playhead. */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {
@@ -79,7 +67,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record the text as shown even if its frame has not arrived yet, because the user may advance before it does.
+    // Record new text at once, without waiting for its frame, because the user may advance before that arrives.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

@@ -2,8 +2,7 @@ import { useApp } from '../../base/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
 /**
- * The caption for multi-step payments: the stage of the selected client's payment, or else which services are
- * reachable. Null means use the normal caption.
+ * The caption for multi-step payments: the selected payment's stage, or which services are reachable. Null if neither.
  */
 export function useFlowCaption(): string | null {
   const speech = useFlowWords();

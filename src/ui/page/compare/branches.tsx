@@ -20,7 +20,6 @@ export function runDifferences(runs: readonly Run[]): ComparedDifferences {
 interface BranchNameProps {
   readonly says: CompareMessages;
   readonly run: Run;
-  /** `onScreen` is the main run; `branches` are the saved branches. */
   readonly onScreen: Run;
   readonly branches: State['branches'];
 }

@@ -46,7 +46,7 @@ export function ComparisonColumn(place: ColumnProps) {
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
-          {/* Shows which earlier time is being viewed. The first run (index 0) shows this in the toast area instead. */}
+          {/* Labels the earlier time being viewed. The first run (index 0) uses the toast area for this. */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
           {broke && <p className="lane-broke">{text.broke}</p>}
         </div>

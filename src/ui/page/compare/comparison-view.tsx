@@ -1,7 +1,4 @@
-/**
- * Shows several runs side by side, replacing the map and its column. Each has its own map; all share one playhead
- * and the same interventions. On a phone one is visible and the user swipes to the others.
- */
+/** Shows several runs side by side with a shared playhead. A phone shows one at a time. */
 import { useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { App } from '../../../store/state/app.ts';

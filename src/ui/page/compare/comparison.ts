@@ -41,9 +41,9 @@ export const countScale = (systems: readonly ComparedSystem[]): number =>
 export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
   largest(systems, ({ writeLatency }) => [writeLatency.p99 ?? 0]);
 
-/** The best of the compared runs for each criterion, as indices into the list of runs. */
+/** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
-  /** Number of sides in the latest partition. 0 if there was no partition, or until every side has had a request. */
+  /** Number of sides in the latest partition. 0 if there was none, or if a side has had no request yet. */
   readonly sides: number;
   readonly available: readonly number[];
   /** The lowest availability among the runs listed in `available`. */
@@ -51,8 +51,8 @@ export interface Winners {
   /** Each run's availability, on its worst side if there was a partition. */
   readonly lowest: readonly Availability[];
   /**
-   * The winners among the runs with register data (`linearizable`) and with CRDT data (`converged`). Each is null
-   * if no run has such data.
+   * Indices of the register runs that are linearizable, and of the CRDT runs that converged. Null if there are no runs
+   * of that type.
    */
   readonly linearizable: readonly number[] | null;
   readonly converged: readonly number[] | null;
@@ -66,19 +66,13 @@ const positions = <T>(all: readonly T[], holds: (one: T) => boolean): number[] =
 const worstOf = (all: readonly Availability[]): Availability | undefined =>
   all.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed)[0];
 
-/**
- * The availability figures that a run is ranked by: one per partition side, or else the total. Sides without requests
- * are left out.
- */
+/** The availability figures used to rank a run: one per partition side that had requests, or else the total. */
 function judged(metrics: Metrics): Availability[] {
   const { sides, all } = availabilityBars(metrics);
   return (sides.length > 0 ? sides : [all!]).filter(({ closed }) => closed > 0);
 }
 
-/**
- * Picks the best of the compared runs. Null until every run has finished a request, or if any has an injected bug,
- * which would misrepresent its mode.
- */
+/** Picks the best runs. Null until all have finished a request, or if an injected bug would make the ranking unfair. */
 export function winnersOf(
   text: DashboardMessages,
   systems: readonly ComparedSystem[],
@@ -104,15 +98,14 @@ export function winnersOf(
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {
-    // Report 0 sides until each has had a request, so that the headline does not claim a result "on both sides" too
-    // early.
+    // Report 0 until every side has had a request, so that the headline does not say "on both sides" too early.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,
     lowest,
     linearizable: consistentAmong('isRegister'),
     converged: consistentAmong('merges'),
-    // Latencies that print the same count as a tie.
+    // Runs tie for fastest if their latencies are equal after formatting.
     fastest: positions(medians, (p50) => p50 !== null && shortTime(p50) === shortTime(bestP50!)),
     bestP50,
   };

@@ -35,10 +35,9 @@ export function ComparisonHeader(props: {
     ?.find(({ id }) => id === tryId)
     ?.steps.some(({ action }) => action?.kind === 'invoke');
   const tryBar = useLazy(isTry ? loadTryBar : null);
-  // The presentation remote steps through the events of the first run only, so its caption names that run.
+  // The first run's name, for the caption: a presenter's remote steps through only that run's events.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
-  // Name winners only if the runs have the same interventions and seed; otherwise a difference may not be due to
-  // the mode.
+  // Name winners only if the runs have the same interventions (`hands`) and seed, so that the comparison is fair.
   const comparable = differ.systems && !differ.hands && !differ.seeds;
   const headline = useEverySystem((apps) =>
     comparable ? headlineOf(shell, text, statesOf(apps)) : null,

@@ -9,7 +9,7 @@ import type { ComparedSystem } from './comparison.ts';
 
 type Named = ComparedSystem & Pick<State, 'run' | 'mode'>;
 
-/** Names each compared run by its mode or strategy, adding its position if two runs have the same one. */
+/** Names each compared run by its mode or strategy, adding its position if names would repeat. */
 export function systemNames(
   shell: Pick<ShellContext, 'system' | 'words'>,
   systems: readonly Named[],
@@ -20,7 +20,6 @@ export function systemNames(
   );
 }
 
-/** The headline that says which of the compared runs did best. Null while there is nothing to compare. */
 export function headlineOf(
   shell: Pick<ShellContext, 'system' | 'words'>,
   text: CompareMessages,

@@ -5,10 +5,7 @@ import type { Messages } from '../../../i18n/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useRunName } from '../../base/controls.ts';
 
-/**
- * The detail shown with a mode's name: "Raft", or quorum sizes such as "N 5, R 3, W 3". Region-aware consistency
- * levels are spelled out instead.
- */
+/** The detail beside a mode's name: "Raft", quorum sizes ("N 5, R 3, W 3"), or region-aware level names. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
   if (isVoted(mode)) return words.rules[mode].system;
   const { read, write } = levelsOf(scenario, mode);

@@ -1,7 +1,4 @@
-/**
- * The full-scale values of the bars, shared by all compared runs. A separate context, so that changes do not
- * re-render the maps.
- */
+/** The bar scales shared by all compared runs. A separate context, so that changes do not re-render the maps. */
 import { createContext, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { useEverySystem } from '../../base/systems.ts';

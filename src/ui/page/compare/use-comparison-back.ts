@@ -7,8 +7,7 @@ export function useComparisonBack(): void {
   const { app } = useShell();
   useEffect(() => {
     const { embedded } = app.store.getState();
-    // Skip the entry if a link opened the comparison directly, or if embedded, where Back belongs to the host
-    // page.
+    // Add no history entry if a link opened the comparison, or if embedded, where Back belongs to the host page.
     const hasNavigated = above() > 0 || navigator.userActivation?.hasBeenActive;
     if (embedded || !hasNavigated) return undefined;
     enterOverlay('beside', { close: () => app.actions.compare([]) });

@@ -30,18 +30,16 @@ import type { DashboardView } from './view.ts';
 interface Share extends Availability {
   readonly name: string;
   readonly colour?: string;
-  /** Availability over the last few seconds, if known. */
   readonly recent?: Availability;
   readonly has: (operation: OperationRecord) => boolean;
 }
 
-/** Maximum total length of the side names, in characters. */
+/** Partition side names are shown only if they total at most this many characters. */
 const NAMES_THAT_FIT = 12;
 const ALL_COLOUR = 'var(--led-side-2)';
 
 /**
- * The partition side whose availability an operation counts towards: that of the replica it was sent to, or the
- * client's own side if that has no hosts.
+ * The partition side that an operation counts towards: its target replica's, or the client's if that side has no hosts.
  */
 function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
   const place = scenario.sites[operation.place]?.id ?? '';
@@ -96,7 +94,7 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
   const figures = period.sides.map(availabilityText);
   if (new Set(figures).size > 1) {
     const names = period.sides.map(({ name }) => sideName(words, scenario, [name]));
-    // If the names do not fit, list only the figures, in the same order as the sides above.
+    // If the partition sides' names do not fit, list only their figures.
     if (names.join('').length > NAMES_THAT_FIT) return figures.join(' · ');
     return names.map((name, index) => (
       <Fragment key={name}>
@@ -116,7 +114,7 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
 function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
   const { metrics, other } = view;
   const isInForce = (period: number): boolean => period === metrics.periods.length - 1;
-  // Draw the line of the largest partition side last, on top of the other sides' wider lines.
+  // Draw the largest side's line (pattern 2) last, so that the other sides' wider lines do not hide it.
   const rank = (side: ShownSide | null): number => Number(!side || side.pattern === 2);
   const own = availabilityLines(metrics)
     .toSorted((a, b) => rank(a.side) - rank(b.side))
@@ -139,12 +137,11 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // Cutting off a site that has no replicas is not a partition, but it restarts the availability figures, so label them
-  // "since the cut".
+  // Figures restart at every cut, even one that causes no partition, so label them "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
-/** The word under a figure. It goes by the last few seconds, because a total is slow to reflect a crash or restart. */
+/** The status word under an availability figure. Uses recent requests, as the total is slow to reflect a crash. */
 function statusOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
   const { recent } = share;
   const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);
@@ -157,7 +154,7 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
   return { grade, word: grade === availabilityGrade(share) ? word : messages.now({ grade: word }) };
 }
 
-/** The name of the service in view, if the dashboard leaves out others and no selector says which one it counts. */
+/** The name of the service that the dashboard counts, if there are several and no selector shows which. */
 function useCountedService(scenario: Scenario): string | undefined {
   const shell = useShell();
   const { service, isFlow, hasFrontServices } = focusOf(scenario);

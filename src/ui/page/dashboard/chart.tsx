@@ -1,6 +1,6 @@
 /**
- * A chart on the shared time axis, with partition bands, the playhead and click-to-seek. It is drawn in percent of
- * its box and stretched, so it needs no measuring; text is overlaid to keep its size.
+ * A chart on the shared time axis. Coordinates are percentages, so it needs no measuring; text is overlaid so as not to
+ * stretch.
  */
 import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
 import type { ScaleLinear } from 'd3';
@@ -12,10 +12,7 @@ import type { DashboardView } from './view.ts';
 export interface DashboardCurve {
   readonly points: readonly ChartPoint[];
   readonly colour: string;
-  /**
-   * Line style. `other`: dashed, for the same run in another mode. `wide`: thicker, to stay visible under an
-   * overlapping line.
-   */
+  /** `other`: dashed, for the run in another mode. `wide`: thicker, to stay visible under another line. */
   readonly style?: 'other' | 'wide';
   /** Draw as a step function. Filled unless `style` is `other`. */
   readonly steps?: boolean;
@@ -32,7 +29,7 @@ export function DashboardChart(props: {
   readonly view: DashboardView;
   readonly label: string;
   readonly curves: readonly DashboardCurve[];
-  /** The y axis ends at a round value at or above this. */
+  /** The y axis maximum, before rounding up. */
   readonly max: number;
   /** Formats the y axis maximum. Null hides the scale, when nothing is measured. */
   readonly topLabel: ((value: number) => string) | null;
@@ -48,7 +45,7 @@ export function DashboardChart(props: {
   };
   const now = x(metrics.time);
   return (
-    // Keyboard users seek with the bar's slider, which controls the same timeline.
+    // Click-to-seek needs no key handler: keyboard users seek with the bottom bar's slider.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role
     <div className="live-chart" role="img" aria-label={props.label} onClick={seek}>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" focusable="false">
@@ -95,7 +92,7 @@ function Path(props: {
   );
 }
 
-/** Renders each line's name near its latest point. Names in the same half of the chart (top or bottom) are stacked. */
+/** Renders each line's name near its last point, stacking names that fall in the same half of the chart. */
 function endLabels(
   curves: readonly DashboardCurve[],
   y: (value: number) => number,

@@ -20,10 +20,7 @@ import './dashboard.css';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
-/**
- * How far, in wall-clock time, the other mode's background run may be from the playhead for its figures to be
- * shown.
- */
+/** The other mode's figures are shown only if its simulation is within this much playback time of the playhead. */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */
 const LABEL_WIDTH = { tick: 12, partition: 30 };
@@ -41,8 +38,7 @@ function useView(messages: DashboardMessages): DashboardView {
     ]),
   );
   return useMemo(() => {
-    // How far the other mode's background simulation is ahead of the displayed run (negative if behind). It takes a
-    // moment to catch up after a seek.
+    // How far the other mode's simulation is ahead of the displayed run; negative while it catches up.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

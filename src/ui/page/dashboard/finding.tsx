@@ -41,7 +41,7 @@ export function DashboardFinding({
     if (merges) return isOrdered ? text.consistency.ordered : text.consistency.merging;
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
-    // The idle hint refers to the traffic control, which lessons and scenarios without a crowd do not have.
+    // The idle hint mentions the traffic control, so omit it in lessons and without background clients.
     if (answers === 0) return isLesson || !scenario.crowd || isWaiting ? '' : text.consistency.idle;
     if (metrics.verdict !== 'ok') return verdict.notKnown;
     return text.consistency[metrics.lostWrites > 0 ? 'lostUnseen' : 'explained']({ answers });

@@ -34,7 +34,7 @@ export function DashboardFigure(props: {
   readonly view: DashboardView;
   readonly className: string;
   readonly grade?: Grade;
-  /** Selects the operations behind the figure. Called only on click, because the history can be long. */
+  /** Returns the operations that the figure counts. Called only on click, as the history can be long. */
   readonly behind: (slice: RunSummary) => readonly (OperationRecord | number)[];
   readonly children: ReactNode;
 }) {
@@ -59,10 +59,7 @@ export function DashboardFigure(props: {
   );
 }
 
-/**
- * The same figure for the run in the other consistency mode. The line is rendered even when empty, to avoid a
- * layout shift. If no other mode is drawn, it shows `note`.
- */
+/** The figure for the same run in the other mode, or else `note`. Rendered even if empty, to avoid a layout shift. */
 export function OtherFigure(props: {
   readonly view: DashboardView;
   readonly text: ReactNode;

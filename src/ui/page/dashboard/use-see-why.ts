@@ -3,10 +3,7 @@ import type { Metrics } from '../../../worker/shared/metrics.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useScoreboard } from '../../base/scoreboard.ts';
 
-/**
- * Returns a handler that opens the evidence for the consistency verdict: the list of overdrafts if there are any, else
- * the "See why" panel.
- */
+/** Returns a handler that explains the consistency result: opens the overdrafts if any, else the "See why" panel. */
 export function useSeeWhy(metrics: Metrics): () => void {
   const { app, screen } = useShell();
   const scenario = useApp((state) => state.scenario);

@@ -12,21 +12,17 @@ export interface DashboardView {
   readonly metrics: Metrics;
   /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
   readonly isOrdered: boolean;
-  /** The same run under the other mode, with that mode's name. Null if it is not shown. */
   readonly other: {
     readonly name: string;
     readonly metrics: Metrics;
-    /**
-     * True while the other mode's run is catching up: its chart lines are valid, but its figures are for an earlier
-     * time.
-     */
+    /** True while the other mode's simulation lags: its lines are valid, but its figures are out of date. */
     readonly isBehind: boolean;
   } | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
 }
 
-/** True if a recent request has been pending for a second or more. The dashboard counts only finished requests. */
+/** True if a recent request has been pending for at least a second. */
 export function hasOpenRequest({ slice: { operations, time } }: State): boolean {
   return operations
     .slice(-LIMITS.clients)

@@ -34,7 +34,7 @@ export function PresenterView() {
       {text && <Price says={text} />}
       {text && (
         <>
-          {/* On a phone, show only Back, Leave and Next: it has no presentation remote and no space for all tools. */}
+          {/* A phone has no remote, so it gets a Back button. */}
           <button type="button" className="tool room-tool only-phone" onClick={() => goBack(shell)}>
             <ToolIcon kind="undo" />
             <span>{words.buttons.back}</span>
@@ -68,17 +68,14 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
   const guideCaption = useGuideCaption(text);
   const caption = guideCaption ?? stepped;
   useEffect(() => {
-    // An empty caption means that the next event is not known yet, not that there is none.
+    // An empty caption means that the next event is not known yet, so keep the normal caption.
     screen.setState({ captionOverride: caption === '' ? null : caption });
     return () => screen.setState({ captionOverride: null });
   }, [screen, caption]);
   return null;
 }
 
-/**
- * The payment latency of the two modes without a partition, shown large over the map. Hidden from screen readers,
- * which get it from the caption.
- */
+/** Shows CP's and AP's payment latency without a partition. `aria-hidden`, as the caption says the same. */
 function Price({ says: text }: { readonly says: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));
@@ -91,10 +88,7 @@ function Price({ says: text }: { readonly says: PresenterMessages }) {
   );
 }
 
-/**
- * Caption that suggests the next demo, or else compares the modes' latency without a partition. Null if neither
- * applies.
- */
+/** A caption that suggests the next demo or compares the modes' latency. Null if neither applies. */
 function useGuideCaption(text: PresenterMessages): string | null {
   const shell = useShell();
   const shown = useStore(presenterStore);

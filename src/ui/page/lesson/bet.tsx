@@ -81,7 +81,7 @@ export function BetResult({ tongue: context, progress, lesson, step }: StepProps
           {context.words.verdict.seeWhy}
         </button>
       </p>
-      {/* Keep the count of tested seeds out of the live region, or screen readers would repeat the result for each of the twenty seeds. */}
+      {/* Not a live region, or screen readers would announce the result again for each of the twenty seeds. */}
       <p className="lesson-seeds" aria-live="off">
         {seeds && text.seeds(seeds)}
       </p>

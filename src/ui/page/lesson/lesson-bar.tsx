@@ -61,8 +61,7 @@ export function LessonBar() {
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
-  // A teacher's presentation spans several lessons and skips some steps, so progress is counted over its own list
-  // of steps.
+  // A presentation spans several lessons, so count progress over its own list of steps (`stops`).
   const stops = stopsOf(progress.talk);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   // Split the title at the colon; narrow screens show only the first part.

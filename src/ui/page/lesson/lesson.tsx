@@ -65,10 +65,7 @@ export function Column() {
   return lesson && step && <Step {...{ tongue: context, progress, lesson, step }} />;
 }
 
-/**
- * Tells the map whether it may show which replicas refuse requests, which could give away the answer to a
- * prediction question.
- */
+/** Tells the map whether it may show refusing replicas, which could give away a quiz answer. */
 function useBetSettled(progress: LessonProgress): void {
   const { screen } = useShell();
   const betSettled = isBetSettled(progress);
@@ -85,10 +82,7 @@ function belowOf({ step, progress: { phase } }: StepProps) {
   return step.exercise.answers ? 'desk' : 'task';
 }
 
-/**
- * How the client cards behave in this step: `free` (usable), `watched` (read-only) or `idle` (only background clients
- * act).
- */
+/** The client cards' state in this lesson step: `free` (usable), `watched` (read-only) or `idle` (unused). */
 function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
   if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))

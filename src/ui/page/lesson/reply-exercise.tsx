@@ -1,7 +1,4 @@
-/**
- * An exercise in which the learner chooses two replicas' replies, and the checker tests them in both possible
- * executions.
- */
+/** The CAP proof exercise: the learner picks two replicas' replies, which are checked in both possible executions. */
 import { useState } from 'react';
 import type { ProofReplies, ProofWorld } from '../../../engine/index.ts';
 import { isSound } from '../../../engine/index.ts';
@@ -30,7 +27,7 @@ export function ReplyExercise({ tongue, progress }: StepProps) {
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
-  // Holds a partial answer. The lesson player takes over once both replies are chosen.
+  // The replies chosen so far. Once both are chosen, the lesson's progress stores them.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
   const exercise = progress.marks[progress.step]?.desk;
   const judged = exercise?.judged ?? [];

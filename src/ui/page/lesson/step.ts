@@ -10,7 +10,7 @@ export interface StepProps extends LessonTextProps {
   readonly step: LessonStep;
 }
 
-/** Focuses the element on mount, so that Tab reaches its controls while Enter still triggers the main button. */
+/** Focuses a container on mount, so that Tab goes to its controls but Enter still presses the main button. */
 export function useEntry<Part extends HTMLElement>(): RefObject<Part | null> {
   const entry = useRef<Part>(null);
   useEffect(() => entry.current?.focus({ preventScroll: true }), []);

@@ -17,7 +17,7 @@ import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
 const HINT_AFTER_MS = 60_000;
-/** Minimum number of setting combinations for offering "try all"; fewer are quicker to try manually. */
+/** "Try all" is offered from this many setting combinations; fewer are quicker to try manually. */
 const WORTH_TRYING = 5;
 
 export function LessonTask(props: StepProps) {

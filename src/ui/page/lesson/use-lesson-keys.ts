@@ -1,4 +1,4 @@
-/** Lesson shortcuts: Enter presses the main button, digits choose an option, and the presentation remote steps. */
+/** Lesson shortcuts: Enter presses the main button, digits choose an option, and a remote changes step. */
 import { useEffect } from 'react';
 import { stepOf } from '../../../store/lesson/progress.ts';
 import { useShell } from '../../base/context.ts';
@@ -25,7 +25,7 @@ export function useLessonKeys(): void {
       else return;
       event.preventDefault();
     };
-    // Capture phase, to run before the page's own shortcuts, where digits cut links.
+    // Use the capture phase to run before the global shortcuts, which use digits to cut links.
     document.addEventListener('keydown', onKeyDown, true);
     screen.setState({ leader: (direction) => (direction > 0 ? player.on() : player.back()) });
     return () => {

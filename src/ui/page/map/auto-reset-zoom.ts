@@ -4,7 +4,7 @@ import type { State } from '../../../store/state/state.ts';
 import { WHOLE } from '../../../render/view.ts';
 import type { Screen } from '../../base/screen.ts';
 
-/** True for the steps of the guided intro that start zoomed out. The user may still zoom in during any step. */
+/** True in the guided intro's steps that reset the map's zoom when they begin. */
 const needsWholeMap = ({ asked, openingStep }: State): boolean =>
   asked === 'cut' || openingStep === 'hello';
 

@@ -22,17 +22,13 @@ const LANES_MAX = 3;
 /** A discarded fork is shown until the longest chain is this many blocks ahead of it. */
 const DISCARDED_FOR = 20;
 
-/** The blocks from the oldest one in the tree up to `tip`. */
 function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
   const path: TreeBlock[] = [];
   for (let block = blocks[tip]; block; block = blocks[block.parent]) path.push(block);
   return path.toReversed();
 }
 
-/**
- * Groups replicas into rows. Two share a row if they can receive from the same hosts and one's chain is a prefix of the
- * other's.
- */
+/** Groups replicas into rows: two share one if they hear from the same hosts and their chains have not forked. */
 function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
   const sideOf = (host: string): string =>
     JSON.stringify([

@@ -15,7 +15,7 @@ import type { BlockLanes, Lane } from './block-lanes.ts';
 import type { DataTag } from './data-tags.ts';
 import './blocks.css';
 
-/** One badge per value label: its replica's vote count, its chain height, or that it is Byzantine. */
+/** One badge per replica label: the replica's vote count, its chain height, or "Byzantine". */
 export function blockTags(
   says: BlockMessages,
   { blockTree }: RunSummary,
@@ -28,7 +28,7 @@ export function blockTags(
     const replica = here.find(({ isByzantine }) => isByzantine) ?? here[0];
     if (!blockTree || !replica) return [];
     const { host, tally, tip, isByzantine } = replica;
-    // On a small map, badge only Byzantine replicas: the strip of blocks below the map already shows votes and heights.
+    // On a small map, badge only Byzantine replicas; the block strip already shows votes and heights.
     if (isSmall && !isByzantine) return [];
     const [tone, text] = isByzantine
       ? (['bad', says.byzantine] as const)
@@ -48,7 +48,7 @@ const TALLY_COLUMNS = 4;
 
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
-/** Names a fork's row after its hosts' cities, or after its only host if that city has other hosts. */
+/** Names a fork's row after its hosts' cities, or after its single host if the city would be ambiguous. */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts
@@ -59,7 +59,6 @@ function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lan
   return places.map((place) => placeName(words, place)).join(', ');
 }
 
-/** The two lines of the label for a fork's row. */
 function titleOf(
   says: BlockMessages,
   name: string,
@@ -68,8 +67,7 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // Writes lost with this discarded fork. `lostWrites` covers all forks, so cap its length at the writes in this fork's
-  // blocks.
+  // Writes lost with this fork: `lostWrites` covers all forks, so cap it at this fork's write count.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),
@@ -209,7 +207,7 @@ function Blocks(
         data-writes={writes > 0 || undefined}
         style={{ gridRow: props.gridRow, gridColumn: height - first + 1 }}
       >
-        {/* A block has room for its height or for a badge. Its neighbours still give the height. */}
+        {/* A block fits one label, so the initials of the clients that paid in it replace its height. */}
         {phones.length > 0 ? (
           <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join('')}</b>
         ) : (

@@ -1,6 +1,6 @@
 /**
- * Small badges beside the replicas' value labels on the map: a host's share of a sum, overdrafts, overdue calls,
- * circuit breakers and money in flight.
+ * Badges beside replica labels on the map: partial sums, overdrafts, overdue calls, circuit breakers and money in
+ * flight.
  */
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
@@ -73,10 +73,7 @@ function linkTags(
   });
 }
 
-/**
- * True if the map is too busy to draw queues as boxes on a small screen: it shows multi-step transactions, or labels
- * shared by several hosts.
- */
+/** True if the map shows multi-step payments or shared labels, leaving a small screen no room for queue boxes. */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -93,16 +90,12 @@ function queueTags(
   });
 }
 
-/** The longest queue among the hosts that share a value label. */
 export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly number[]): number =>
   Math.max(
     ...hostsBehind(sign).map(({ host }) => queues[hosts.findIndex(({ id }) => id === host)] ?? 0),
   );
 
-/**
- * Several hosts may share one value label on the map. Returns those that run the displayed service, or all if none
- * does.
- */
+/** Of the hosts that share this map label, returns those running the displayed service, or all if none does. */
 function hostsBehind(sign: SignModel): readonly SignModel[] {
   const all = sign.copies ?? [sign];
   const own = all.filter(({ isOtherService }) => !isOtherService);
@@ -141,7 +134,7 @@ function moneyTags(
   }
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
     if (kept === 'unfinished' || value === null || tags.has(service)) continue;
-    // To save space on a small map, show only changes in money, and none while a link has a fault label.
+    // On a small map, badge only changes in rupees, and none at all while any link has a fault.
     if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
@@ -159,8 +152,7 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // A badge per host with the sum of the writes that it accepted. Omitted on a small map that needs the room for
-    // queues.
+    // One badge per host with the sum of the writes it accepted, unless a small map needs the room for queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -173,7 +165,7 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // Avoid repeating the badge for replicas that have the same keys below zero.
+      // True if an earlier replica has the same overdrawn keys, so that this badge would be a repeat.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
@@ -181,8 +173,7 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // A badge on each replica that lacks writes. Omitted for accounts behind multi-step payments, where all replicas
-    // would get the same one.
+    // Badge each replica that lacks writes, except for multi-step payments, where all would get the same badge.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,
@@ -194,7 +185,7 @@ function sumTags(
   ];
 }
 
-/** The map's badges, ordered by importance, because one that finds no free space is dropped. */
+/** The map's badges, most important first, since those that find no free space are dropped. */
 export function dataTags(
   speech: FlowWords,
   slice: RunSummary,

@@ -35,7 +35,7 @@ const REPLICA_REQUESTS: ReadonlySet<FlightFrame['kind']> = new Set([
   'paxos-read',
 ]);
 
-/** Only the first message per operation and message class gets a label, so a fan-out has just one. */
+/** Converts a frame's messages to map dots. Labels only one message per operation and message class. */
 export function dotsOf({
   frame,
   scenario,
@@ -57,8 +57,7 @@ export function dotsOf({
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // When protocol message names are shown (`named`), a request between replicas gets its protocol name instead of
-        // the user's operation.
+        // With `named` set, a replica-to-replica request is labelled by message type, not by the user's operation.
         const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }

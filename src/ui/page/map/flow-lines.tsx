@@ -9,7 +9,6 @@ const line = (from: Point | undefined, to: Point | undefined): string =>
     ? `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`
     : '';
 
-/** `spots` maps each background client to its position on the map. */
 export function FlowLines(props: {
   readonly layout: MapLayout;
   readonly spots: ReadonlyMap<number, Point | undefined>;

@@ -29,8 +29,7 @@ export function createFrameSource(
     if (!frame) return null;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
     const cutNow = Object.keys(slice.cuts).length;
-    // Clear the crosses that mark lost messages after a backward seek, or after a repair, when they could be mistaken
-    // for cuts.
+    // Clear the lost-message crosses after a backward seek or a repair, when they could be mistaken for cuts.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;
       repairedAt = frame.time < last ? -1 : frame.time;
@@ -43,8 +42,7 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Show messages' protocol names only outside the guided intro: when paused, or in slow motion if they would cover
-    // no badges.
+    // Label messages with their type outside the guided intro: when paused, or in slow motion on a map without badges.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

@@ -33,10 +33,7 @@ export type MapState = Pick<
   State,
   'scenario' | 'slice' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
 > & {
-  /**
-   * True if a lesson's prediction question is open or upcoming, so the map must not reveal which replicas refuse
-   * requests.
-   */
+  /** True while a lesson's quiz answer is pending, so the map must not reveal which replicas refuse requests. */
   readonly betting?: boolean;
 };
 
@@ -44,8 +41,8 @@ export type MapState = Pick<
 const MAX_PINS = 8;
 
 /**
- * Builds what the map shows. `replicas` is in run-wide index order, and empty before the first frame. `short`
- * selects short place names.
+ * Builds what the map shows. `replicas` covers all services, and is empty before the first frame. `short` abbreviates
+ * place names.
  */
 export function mapModel(
   words: Messages,
@@ -86,10 +83,7 @@ export function mapModel(
 /** Maximum value labels for one service on a phone or in presenter view; more would overlap. */
 const MAX_LARGE_SIGNS = 7;
 
-/**
- * If there are too many value labels, keeps only those of leaders, interactive clients' hosts, and crashed or paused
- * hosts.
- */
+/** If there are too many labels, keeps only those of leaders, user-driven clients' hosts, and crashed or paused hosts. */
 function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): readonly SignModel[] {
   if (all.length <= MAX_LARGE_SIGNS || all.some((sign) => sign.isOtherService)) return all;
   const asked = scenario.clients
@@ -103,10 +97,7 @@ function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): re
 /** Placeholder that gives a value label a fixed width, whatever text clients write. */
 const SIGN_ROOM = '0'.repeat(6);
 
-/**
- * Steps of the guided intro before the user predicts a payment's outcome. Showing which replicas refuse requests would
- * give it away.
- */
+/** Intro steps that hide which replicas refuse requests, since the user has yet to predict that. */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
 function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
@@ -215,7 +206,7 @@ function signContentOf(
   const whole = shown?.[slot];
   const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
   const look = looks[slot];
-  // A replica that would refuse a read shows "Wait", unless it has crashed and already shows a cross.
+  // True if the label should read "Wait": the replica is up but would refuse a read.
   const isDark = look === null && !isDown;
   const isAged = looks.some((each) => each?.age !== undefined);
   const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
@@ -274,8 +265,7 @@ function chips(words: Messages, state: MapState): ChipModel[] {
       pattern: group.pattern,
       name: sideName(words, scenario, [group.name]),
       ...countsOf(words, group),
-      // In the guided intro, reserve room for the widest text, so that the partition side's label keeps its size
-      // between steps.
+      // In the guided intro, reserve room for the widest text, so that the label never resizes.
       room: state.openingStep === null ? (said ?? { full: '', brief: '' }) : room,
       statement: said,
       hosts: group.hosts,
@@ -290,7 +280,7 @@ function countsOf(
   const votes = votesOf(deciders, hosts);
   if (votes.of === of) return { copies: map.ofCopies({ copies, of }), short: `${copies}/${of}` };
   if (votes.of > 1) return { copies: map.ofVotes(votes), short: `${votes.have}/${votes.of}` };
-  // A sole voter is a primary, and nobody votes.
+  // A service with one voter is primary-backup, so say whether this side has the primary instead of counting votes.
   const { hasPrimary, primary, noPrimary, noPrimaryBrief } = map.replication;
   return votes.have > 0
     ? { copies: hasPrimary, short: primary }

@@ -42,8 +42,8 @@ export function LegendButton() {
 }
 
 /**
- * Number of keys that the dashboard checks, for the note that the map shows only one of them. Returns 1 (no note) for
- * multi-step payments and summed values.
+ * Number of keys checked, for the note that the map shows just one. Returns 1, hiding the note, for multi-step payments
+ * and sums.
  */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);

@@ -35,10 +35,7 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 
 const loadServiceSigns = () => import('./service-signs.ts');
 
-/**
- * True if an adaptive policy has a rule that needs a chart. Rules that change the primary or the voters need none: the
- * map shows their effect.
- */
+/** True if an adaptive policy needs a chart. Primary and voter changes need none, as the map shows them. */
 const hasPolicyChart = ({ slice, scenario }: State): boolean =>
   slice.policyChanges !== undefined &&
   Object.values(scenario.services).some(({ policy }) =>
@@ -202,7 +199,7 @@ function withFaults(
   };
 }
 
-/** Tooltip for the cut being drawn: the resulting sides ("South 2 | North 3"), or the link that still connects them. */
+/** Tooltip for the cut being drawn: the resulting sides ("South 2 | North 3"), or a link still joining them. */
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,

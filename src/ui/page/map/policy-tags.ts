@@ -1,7 +1,4 @@
-/**
- * Map badges for a service with an adaptive policy: each replica's current consistency level, and the signals behind
- * its last change.
- */
+/** Map badges for an adaptive policy: each replica's consistency level, and why it last changed. */
 import type { PolicyChange, SystemText } from '../../../engine/internal.ts';
 import type { SignModel } from '../../../render/map-model.ts';
 import type { State } from '../../../store/state/state.ts';

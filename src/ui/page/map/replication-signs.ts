@@ -10,7 +10,7 @@ type Words = Messages['map']['replication'];
 const secondsOf = ({ time, entries }: ReplicationLag): string =>
   time === 0 && entries > 0 ? '<0.1' : (time / 1e6).toFixed(1);
 
-/** The gauge is logarithmic between these lags, in microseconds, so that both a batch interval and an outage show. */
+/** Range of the replication lag gauge, in µs. Logarithmic, so that both short lags and outages show. */
 const GAUGE = { from: 200_000, to: 20_000_000 };
 
 function gaugeOf(now: ReplicationRole): { readonly lag?: number } {
@@ -71,7 +71,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
-/** On a small map, a sign that states its value's age has no room for the lag too, and keeps only the gauge. */
+/** Drops the lag text from a label that also shows its value's age, since a small map cannot fit both. */
 export function withOneAge(sign: SignModel): SignModel {
   const { status, age, leader } = sign;
   if (!status || age === undefined || leader) return sign;

@@ -1,7 +1,4 @@
-/**
- * Chooses what a host's value label on the map shows, by its service: a count of unfinished payments, another service's
- * value, or an account's owner.
- */
+/** Adapts a host's map label to its service: unfinished payments, another service's value, or an account's owner. */
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -48,7 +45,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // Never mark an account as stale if multi-step payments change it: staleness is measured only for registers.
+    // Staleness is measured only for registers, so never mark an account of multi-step payments as stale.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -102,12 +99,10 @@ export function serviceChips(
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // Keep the partition sides' labels if the scenario defines a custom transaction (`flow`): it is unknown whether that
-  // works offline.
+  // Keep the labels unchanged for a custom transaction (`flow`), which may or may not work offline.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
-  // Card terminals keep accepting payments without this service, so label a partition side "offline" rather than
-  // "refusing".
+  // Say "offline" rather than "refusing": card terminals still accept payments without this service.
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

@@ -26,7 +26,7 @@ const mapKeyOf = ({
     replication,
   ]);
 
-/** Returns a memoising function that keeps returning the same summary until a part shown on the map changes. */
+/** Returns a function that returns the previous summary object until a part shown on the map changes. */
 export function stableMapSummary(): (slice: RunSummary) => RunSummary {
   let [seen, shown]: (RunSummary | null)[] = [null, null];
   let looks = '';

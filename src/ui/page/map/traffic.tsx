@@ -63,7 +63,7 @@ function clientsByNode(
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
 const QUEUE_FROM = 2;
 
-/** Queue length per value label. Once a queue has formed it stays on the map, to avoid flicker. */
+/** Queue length per replica label. An emptied queue stays on the map, to avoid flicker. */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
@@ -101,8 +101,8 @@ export function SumNote() {
 }
 
 /**
- * Finds free space on the map for the first `first` badges in `texts`, then the queues, then the other badges, then the
- * background clients.
+ * Finds free map positions for badges (`texts`), queues and background clients. `first` is the number of badges placed
+ * ahead of the queues.
  */
 function usePlaces(
   { layout, taken }: TrafficProps,
@@ -126,8 +126,7 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Positions to try for a badge, best first: clear of everything, then over nodes, then over the edge of a
-      // client's pin, then further away.
+      // Placement attempts for a badge, best first: clear of everything, over nodes, over a pin's edge, further away.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [
@@ -170,7 +169,7 @@ export function MapTraffic(props: TrafficProps) {
   const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
   const blocks = useBlocks();
-  // On a crowded map, `dataTags` shows a long queue as a text badge.
+  // Draw no queue boxes on a small, crowded map; `dataTags` shows long queues as text badges there.
   const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
   const levels = policyTags({ scenario, slice, mode }, system?.text, signs, isSmall);
   const texts = [
@@ -197,8 +196,7 @@ export function MapTraffic(props: TrafficProps) {
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // A payment that timed out but is no longer pending has been resolved by a status check, so show it as
-    // answered.
+    // A timed-out payment that is no longer pending was resolved by a status check, so show it as answered.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

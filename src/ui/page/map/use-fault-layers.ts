@@ -6,7 +6,6 @@ import type { FaultKit } from '../../panels/faults/use-fault-kit.ts';
 import { dotsOf } from './dots.ts';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 
-/** No operations are passed, because hit-testing message dots does not need their labels. */
 const NO_OPERATIONS: Parameters<typeof dotsOf>[0]['operations'] = new Map();
 
 export type LoadedFaultLayers = ReturnType<FaultKit['tools']['faultMapLayers']>;
@@ -27,10 +26,7 @@ const anyFault = ({
 const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): boolean =>
   !playing && slice.phones.some(({ last }) => last?.outcome === null);
 
-/**
- * The map's fault layers, or null if not needed or not loaded. `want` requests them on user interaction, and
- * retries a failed load.
- */
+/** Lazy-loads the map's fault layers (`hands`, null until loaded). Call `want` to request them or retry. */
 export function useFaultLayers(
   state: Pick<State, 'scenario' | 'slice' | 'panel' | 'openingStep'>,
   replicas: readonly ReplicaFrame[],

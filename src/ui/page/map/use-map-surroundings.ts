@@ -6,12 +6,8 @@ import { kindFor } from '../../../render/layout.ts';
 import { fontScaleOf } from '../../map/use-viewport-size.ts';
 
 export interface MapSurroundings {
-  /** True in the small-screen layout, where the replicas' value labels show short names. */
   readonly phone: boolean;
-  /**
-   * Where the line from each client's map pin meets its card: the card's vertical centre, in map pixels. Empty
-   * unless the cards are beside the map.
-   */
+  /** Each client card's vertical centre in map pixels, where the line from its pin ends. Empty unless beside the map. */
   readonly tethers: readonly { readonly client: string; readonly y: number }[];
   readonly reserved: readonly Rect[];
 }
@@ -22,10 +18,7 @@ const OVERLAYS = '[data-map-overlay], .corner, .system-place';
 
 const NOTHING: MapSurroundings = { phone: false, tethers: [], reserved: [] };
 
-/**
- * Measures the elements around the map. Repeats when one resizes, and at each step of the guided intro, which adds
- * and removes elements.
- */
+/** Measures the elements around the map, again on resize and at each step of the guided intro. */
 export function useMapSurroundings(
   map: RefObject<HTMLElement | null>,
   openingStep: OpeningStepId | null,
@@ -55,7 +48,7 @@ export function useMapSurroundings(
       const isColumn = new Set(cards.map(({ rect }) => rect.x)).size === 1;
       const next: MapSurroundings = {
         phone,
-        // On small screens no line joins a client's card to its map pin; matching badges link them instead.
+        // Small screens draw no line from a client's card to its map pin.
         tethers: cards
           .filter(({ rect }) => !phone && isColumn && rect.x >= origin.width && origin.width > 0)
           .map(({ client, rect }) => ({ client, y: Math.round(rect.y + rect.height / 2) })),

@@ -10,8 +10,8 @@ const clientOf = (target: EventTarget | null): string | null =>
     : null;
 
 /**
- * The lines to draw from client cards to their map pins: all in the guided intro or with one client; otherwise
- * only for clients that are hovered, focused or awaiting a reply.
+ * The card-to-pin lines to draw: for hovered, focused or waiting clients, or all in the guided intro or with one
+ * client.
  */
 export function useTethers(
   map: RefObject<HTMLElement | null>,

@@ -1,4 +1,4 @@
-/** The waiting room that queues clients before admission. It is outside the network, so it overlays the map. */
+/** A map overlay for the waiting room, which queues clients before they are admitted to the system. */
 import { count } from '../../../i18n/format.ts';
 import { useApp } from '../../base/context.ts';
 import { useFlowWords } from '../../text/use-flows.ts';

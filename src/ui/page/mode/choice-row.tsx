@@ -17,7 +17,6 @@ import { fillInSettings } from '../../text/setting-text.ts';
 import { ModeLinks, ModeNumbers } from './mode.tsx';
 import './choice-row.css';
 
-/** With more options than this, a dropdown replaces the buttons. */
 const BUTTONS_MAX = 4;
 
 export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
@@ -163,8 +162,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // Clicking the selected option fires no `change`, yet must show its key again, since a panel may have
-            // switched to another key.
+            // Re-clicking the selected view fires no `change`, but must reapply it: a panel may have switched to
+            // another key.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

@@ -48,7 +48,7 @@ export function ModeNumbers() {
   );
 }
 
-/** Shows a note if the scenario sets its own consistency levels, which may stop AP from always answering. */
+/** Shows a note if the scenario overrides the mode's consistency levels, since AP may then refuse requests. */
 function Overridden() {
   const { tunable, rule } = useMessages();
   const scenario = useApp((state) => state.scenario);
@@ -59,7 +59,7 @@ function Overridden() {
   );
 }
 
-/** True if the user's last action was to change the mode of a run that has interventions, which replays them. */
+/** True if the user's last action was a mode change that replayed existing interventions. */
 function isReplayed({ changes, run }: State): boolean {
   const last = changes.done.at(-1);
   const interventionCount = run.interventions.length;

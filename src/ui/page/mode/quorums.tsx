@@ -6,7 +6,7 @@ import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useTuner } from '../../panels/tunable/use-tunable.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 
-/** Sloppy quorums and region-local levels can fail to overlap even though R + W > N. */
+/** Describes whether quorums overlap. Sloppy quorums and region-local levels may not, even if R + W > N. */
 function overlapOf(
   { tunable: messages }: Messages,
   { agreement, values }: Tunable,

@@ -6,10 +6,7 @@ import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
-/**
- * True if the Mumbai/India switch on the map is usable. On a small screen any open panel covers it, even a
- * non-modal one.
- */
+/** True if the Mumbai/India switch on the map is usable. On a small screen any open panel covers it. */
 const hasMapSwitch = (state: State): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&

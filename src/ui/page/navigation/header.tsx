@@ -25,7 +25,6 @@ export function Header() {
       <NamePlate />
       <Destinations />
       <div className="site-tools">
-        {/* Show all three languages to a first-time visitor, who may not read the current language. */}
         {opening && (
           <div className="only-wide">
             <LanguageChips />

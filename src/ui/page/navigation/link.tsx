@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 
 export function NavigationLink(props: {
-  /** The query parameter that opens the destination in a new window. */
+  /** The destination's query parameter, used in the link's `href`. */
   readonly to: string;
   readonly current: 'page' | 'true' | false;
   readonly go: () => void;

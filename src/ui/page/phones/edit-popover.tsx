@@ -89,8 +89,7 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Any write resolves the conflict, so add an item that is already in the list, which changes nothing
-          // else.
+          // Any write merges the conflicting versions, so re-add an existing item, which changes nothing else.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >

@@ -1,7 +1,4 @@
-/**
- * Shows the result for a client of a multi-step payment (`Flow`). Such a client knows only its payment's outcome,
- * not a balance.
- */
+/** Shows a multi-step payment's (`Flow`) outcome on its client's card. Such a client has no balance. */
 import { transferFor, transfersOf } from '../../base/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';

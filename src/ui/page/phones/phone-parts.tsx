@@ -13,7 +13,7 @@ export interface PhoneProps {
   readonly index: number;
 }
 
-/** The receipt for a client's last operation. A rollback withdraws it, although no message tells the client. */
+/** The displayed result of a client's last operation, or "undone" if a rollback has since lost that write. */
 export function useTicket({ last, shown }: PhoneState): Ticket | null {
   const words = useMessages();
   const host = useApp(({ scenario }) => (last ? askedHost(scenario, last) : ''));
@@ -51,10 +51,7 @@ export function ClientBadge({ client }: { readonly client: string }) {
   );
 }
 
-/**
- * Shows how long ago the client learned its value, plus the age that the reply stated. `toldAt` is null for the initial balance, which is known
- * without a read.
- */
+/** Shows the age of a client's value. `toldAt` is when it was received; null for the initial balance. */
 export function ValueAge(props: {
   readonly toldAt: number | null;
   readonly seconds: number;
@@ -75,7 +72,6 @@ export function ValueAge(props: {
   );
 }
 
-/** The client's last known value. A click opens the operation that returned it. */
 export function Balance({ phone, name }: { readonly phone: PhoneState; readonly name: string }) {
   const words = useMessages();
   const { app } = useShell();
@@ -89,7 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An accessible name must contain the visible text, so use `label` as `title` instead whenever it might not.
+      // An accessible name must contain the visible text, so where `label` might not, make it the `title`.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))

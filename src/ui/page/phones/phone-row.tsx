@@ -10,16 +10,10 @@ import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
-/**
- * A value is marked stale only after this many µs. Every reply is slightly out of date on arrival, and a flashing
- * warning would look like a fault.
- */
+/** Staleness in µs below which no warning shows. Every reply is slightly stale, so the warning would flicker. */
 const MIN_STALENESS_SHOWN = 1_000_000;
 
-/**
- * The row for a client of a multi-step payment (`Flow`). `followed` is true if its payment is being traced; a narrow
- * screen shows only that client.
- */
+/** The row for a client of a multi-step payment. A narrow screen shows only the `followed` (selected) client. */
 export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
   const { name, place, label } = usePhone(phone);
   const { client } = phone;
@@ -112,8 +106,8 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
 }
 
 /**
- * The client's name, as a dropdown if there are more clients than rows. If `follows`, choosing a client also
- * traces that client's payment.
+ * The client's name, as a dropdown if clients outnumber rows. If `follows`, choosing one also shows its payment's
+ * progress.
  */
 export function Owner(props: {
   readonly client: string;

@@ -40,7 +40,7 @@ function FlowPhones() {
   const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // Always show the card of the client whose payment is being traced, even when a scripted demo made the payment.
+  // Always show the card of the client whose payment is selected (`followed`), even if a demo selected it.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
   }, [screen, isShown, first, followed]);

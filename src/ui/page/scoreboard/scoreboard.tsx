@@ -8,10 +8,7 @@ import { formatReading, useReadings } from '../../base/system.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 import './scoreboard.css';
 
-/**
- * In a side-by-side comparison, `of` names the run that this scoreboard belongs to. Without `of`, the scoreboard
- * overlays the map.
- */
+/** `of` names the run in a side-by-side comparison. Without it, the scoreboard overlays the map. */
 export function Scoreboard({ of }: { readonly of?: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);

@@ -1,6 +1,6 @@
 /**
- * The banner above a shared run: its title, the permitted actions and, when embedded, a link to the full page.
- * Also shown for any run that uses etcd's and Cassandra's default settings.
+ * The banner above a shared run, with its title and permitted actions. Also flags a run that uses etcd's and
+ * Cassandra's defaults.
  */
 import type { ComponentType } from 'react';
 import type { Language } from '../../../i18n/load.ts';
@@ -13,7 +13,6 @@ import { PageTools } from '../navigation/page-tools.tsx';
 import { SharedRunIntro } from './shared-run-intro.tsx';
 import './shared-link-banner.css';
 
-/** URL of the same run and time on the full, non-embedded page. */
 const fullPageUrl = (): string => location.href.replace(/\?[^#]*/, '');
 
 /** Resolves to the banner component once its messages have loaded, so that its first render is complete. */
@@ -43,7 +42,7 @@ function SharedLinkBanner() {
               <bdi>{title}</bdi>
             </strong>
           )}
-          {/* When embedded, show a play button instead of the intro: the host page explains the run, and the intro would hide the playback controls. */}
+          {/* When embedded, show a play button instead of the run's introduction, which would hide the playback controls. */}
           {sent && embedded && (
             <button type="button" className="link" onClick={() => app.actions.playSent(true)}>
               {text.play}
@@ -57,7 +56,7 @@ function SharedLinkBanner() {
           {locked && (
             <>
               <span className="lent-watch">{text.watch}</span>
-              {/* No link to a side-by-side comparison when embedded: the frame has space for only one map and two links. */}
+              {/* When embedded, omit the side-by-side link: the frame has room for only one map. */}
               {!comparing && !embedded && (
                 <button
                   type="button"
@@ -80,7 +79,7 @@ function SharedLinkBanner() {
               target="_blank"
               rel="noopener"
               onClick={(event) => {
-                // The URL reflects only the last save, so save first.
+                // Saving updates the URL, so save before reading it.
                 app.save();
                 event.currentTarget.href = fullPageUrl();
               }}

@@ -4,8 +4,8 @@ import { storyTime } from '../../base/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /**
- * True if the scenario has decisions: named interventions that the user can switch off. `scenario` omits those that are
- * off, so check its sources too.
+ * True if the scenario has interventions that the user can switch off. Checks its original too, as `scenario` omits
+ * disabled ones.
  */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;
@@ -45,10 +45,7 @@ export function StoryLinks() {
   );
 }
 
-/**
- * Shows the title of the latest decision on the scenario's timeline, because some, such as a mode change, are
- * invisible on the map.
- */
+/** Names the latest scripted decision, since some, such as a mode change, are invisible on the map. */
 function LatestDecision() {
   const shell = useShell();
   const latest = useApp(({ scenario, playhead }) =>

@@ -37,7 +37,7 @@ export function StoryCard() {
         <span className="only-phone">{says.tries}</span>
         <ToolIcon kind="down" />
       </button>
-      {/* Presenter view steps through the demonstrations with its own key and sets its own caption. */}
+      {/* Hidden in presenter view, which has its own key and caption for the demos. */}
       {!isRoom && tries.length > 0 && (
         <>
           <CurrentTry key={id} says={says} tries={tries} />
@@ -94,7 +94,7 @@ function CurrentTry({ says, tries }: Props) {
   );
 }
 
-/** Shows a scripted demo's text in the page's main caption, then its closing text with a button for the next demo. */
+/** Shows a scripted demo's text in the main caption, ending with a button for the next demo. */
 export function TryCaption({ says, tries }: Props) {
   const { app, screen, system } = useShell();
   const { next: label } = useMessages().buttons;

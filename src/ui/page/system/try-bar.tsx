@@ -1,4 +1,4 @@
-/** A scripted demo's caption and button in the side-by-side view, which hides the case study's box on the map. */
+/** A scripted demo's caption and button for the side-by-side view. */
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import { useScreen, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
@@ -11,7 +11,7 @@ export function TryBar() {
   const isRoom = useScreen(({ room }) => room);
   const isPlaying = useScreen(({ showing }) => showing?.over === false);
   const next = useScreen(({ captionButton }) => captionButton);
-  // Presenter view steps through the demonstrations with its own key and sets its own caption.
+  // Hidden in presenter view, which has its own key and caption for the demos.
   if (!says || isRoom) return null;
   return (
     <>

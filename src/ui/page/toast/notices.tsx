@@ -1,6 +1,6 @@
 /**
- * Overlays on the map: the label of a highlighted moment of the run, and a one-sentence toast. The toast closes
- * after its reading time, unless it is hovered, focused or has an action available nowhere else.
+ * Map overlays: the label of a highlighted violation, and a toast. The toast closes by itself unless it is hovered,
+ * focused or has an essential action.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -24,7 +24,7 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
   'notFetched',
 ]);
 
-/** True if the notice may close automatically. An Undo action does not prevent that, as the bottom bar has Undo too. */
+/** True if the notice may close automatically. One that offers Undo may, as the bottom bar has Undo too. */
 const canAutoDismiss = ({ action, key }: Notice): boolean =>
   (action === undefined || action === 'undo') && !PERSISTENT.has(key);
 
@@ -50,8 +50,7 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
   const [focused, setFocused] = useState(false);
   const held = over || focused;
   const place = useRef<HTMLDivElement>(null);
-  // Re-render when cuts or faults change: their labels appear on the map just after the toast, which must avoid
-  // them.
+  // Re-render when cuts or faults change, so that the toast moves clear of their new map labels.
   useApp(useShallow(({ slice }) => [slice.cuts, slice.faults]));
   useLayoutEffect(() => {
     if (place.current) positionToast(place.current);

@@ -15,10 +15,7 @@ const overlap = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left) + 2 * MARGIN) *
   Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) + 2 * MARGIN);
 
-/**
- * The [right, up] offset that moves `toast` to the nearest position in `area` that covers no obstacle or, failing
- * that, the least area.
- */
+/** The [right, up] offset to the nearest spot in `area` where `toast` covers no obstacle, or else covers least. */
 export function toastOffset(
   toast: Box,
   area: Box,
@@ -45,7 +42,7 @@ export function toastOffset(
 
 export function positionToast(toast: HTMLElement): void {
   toast.style.translate = '';
-  // On a phone the toast covers the caption instead, which has no controls.
+  // On a phone the toast need not avoid map labels, because it sits over the caption.
   if (!matchMedia(BREAKPOINTS.wide).matches) {
     // Stay below a shared run's banner, which has a button, and below a lesson's caption.
     const minTop =

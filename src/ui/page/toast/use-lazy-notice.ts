@@ -22,8 +22,7 @@ export function useLazyNotice(notice: Notice | null): LazyText {
   // loaded.
   const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
   const words = useMessages();
-  // In a side-by-side comparison, the `busy` notice names the client and the runs in which it is still waiting.
-  // Its text was loaded with the comparison.
+  // In a side-by-side comparison, the `busy` notice lists the runs in which the client is still waiting.
   const systems = notice?.key === 'busy' ? String(notice.parameters['systems']) : '';
   const comparisonText = useLazy(systems ? loadCompareMessages : null);
   if (notice && systems)

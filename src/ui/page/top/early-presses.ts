@@ -1,7 +1,6 @@
 /**
- * Handles clicks on the prerendered page before the script has loaded. The language buttons are radios and Skip is
- * a checkbox, so the browser records the choice without inline script (which the content security policy forbids).
- * This module reads those inputs until the app replaces the page.
+ * Applies language and Skip choices made on the prerendered page before the script loaded. Native inputs record them,
+ * since the content security policy forbids inline script.
  */
 import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';
@@ -19,7 +18,6 @@ export function applyEarlyPresses(
     else if (chosen) actions.setLanguage(chosen);
   };
   for (const input of place.querySelectorAll<HTMLInputElement>('input')) {
-    // An input still in its prerendered state has not been pressed.
     if (input.checked !== input.defaultChecked) apply(input);
     input.addEventListener('change', () => apply(input));
   }

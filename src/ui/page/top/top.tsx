@@ -36,10 +36,7 @@ export function Top() {
   );
 }
 
-/**
- * Shows all three languages on the map in the guided intro's first step, since a small screen's header fits only a
- * menu.
- */
+/** Shows the language buttons on the map in the intro's first step, as a small header fits only a menu. */
 export function LanguageCorner() {
   const first = useApp((state) => state.openingStep === 'hello');
   if (!first) return null;
@@ -77,7 +74,6 @@ export function LanguageMenu() {
   );
 }
 
-/** Closes the menu on Escape or on a press outside it, including the start of a drag on the map. */
 function useCloseOutside(
   menu: RefObject<HTMLDetailsElement | null>,
   open: boolean,

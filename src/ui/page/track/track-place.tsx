@@ -9,10 +9,7 @@ async function load(language: Language) {
   return { ...code, says };
 }
 
-/**
- * Lazy-loads and shows one part of the UI for a case study's moving client, if it has one. A `MapLayout` as `part`
- * selects the map markers.
- */
+/** Lazy-loads one `part` of the UI that tracks a moving client. Pass a `MapLayout` for the map markers. */
 export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;
   const loaded = useLazy(track ? load : null);

@@ -1,7 +1,4 @@
-/**
- * Live-tracking UI: a moving client's map markers, a close-up of its route, and cards for it and for the client that
- * reads its position.
- */
+/** Live-tracking UI: a moving client's map markers, route close-up and card, and its watcher's card. */
 import type { CSSProperties, ReactNode } from 'react';
 import type { TrackSettings } from '../../../engine/internal.ts';
 import { lerpPoint, pathOf } from '../../../render/geometry.ts';

@@ -10,8 +10,7 @@ export interface Journey {
   readonly key: string;
   readonly at: number;
   /**
-   * The position that the watching client last read, and the furthest it has ever read. Null before its first read or
-   * if the last one failed.
+   * The position last read by the watching client, and the furthest ever read. Null if no read yet or the last failed.
    */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;

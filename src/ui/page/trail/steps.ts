@@ -10,7 +10,7 @@ interface Step {
   readonly id: string;
   /** 1-based column. A compensating or committing call shares the column of the call that it targets. */
   readonly column: number;
-  /** `followed` is a step that a later call compensates (`undo`) or commits (`settle`). */
+  /** `undo` compensates a step and `settle` commits one. A step that has either becomes `followed`. */
   readonly role: 'step' | 'followed' | 'undo' | 'settle';
   /** The call's status icon. Absent if the call has not been made yet. */
   readonly mark?: MarkKind;
@@ -27,7 +27,7 @@ export function planOf(table: FlowTable, stage = table.start): string[] {
   return [...new Set([...own, ...(onOk === undefined ? [] : planOf(table, onOk))])];
 }
 
-/** The scenario's custom transaction definition (`FlowTable`) with the most steps. Built-in ones have at most two. */
+/** The scenario's custom transaction (`FlowTable`) with the most steps, if any. */
 export const longestFlowIn = ({ services }: Scenario): FlowTable | undefined =>
   Object.values(services)
     .flatMap(({ keys = {} }) => Object.values(keys).flatMap(({ flow }) => flow ?? []))

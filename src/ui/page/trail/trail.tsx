@@ -1,7 +1,4 @@
-/**
- * Shows what a client cannot see: the calls between services for the selected payment and, with background
- * traffic, the load on them.
- */
+/** Shows the calls between services for the selected payment and, with background traffic, their load. */
 import type { FlowTable, Trail } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { count } from '../../../i18n/format.ts';
@@ -14,7 +11,7 @@ import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 import { longestFlowIn, planOf, trailSteps } from './steps.ts';
 import './trail.css';
 
-/** With at least this many steps, the strip of calls shows all planned steps, and gets its own row on a narrow screen. */
+/** From this many steps, a payment's strip also shows future steps and gets its own row on a narrow screen. */
 const LONG_FLOW = 3;
 
 /** `overMap` is true on wide screens. On narrow ones this strip takes the place of the second client's row. */

@@ -1,4 +1,4 @@
-/** The guided intro's consistency verdict, lazy-loaded because the first steps do not show it. */
+/** Lazy-loads the guided intro's linearizability result box, which its first steps do not show. */
 import { useCallback } from 'react';
 import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';

@@ -1,4 +1,4 @@
-/** The "Show it to me" button and the progress of its search for a failing run. Unmounting stops the search. */
+/** A button that searches for a run in which the injected bug causes a failure. Unmounting stops the search. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { bugSearchOf } from '../../../store/jobs/bug-search.ts';

@@ -32,10 +32,7 @@ interface GroupProps {
   readonly group: InjectedBugGroup;
 }
 
-/**
- * Lists one protocol's injectable bugs. Collapsed if the current mode uses another protocol, since enabling a bug
- * would then switch the mode.
- */
+/** Lists one protocol's injectable bugs. Starts collapsed if the current mode uses another protocol. */
 function Group({ says: messages, group }: GroupProps) {
   const words = useMessages();
   const { modes, rule: switchToMode } = group;

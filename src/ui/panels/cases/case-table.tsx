@@ -1,6 +1,6 @@
 /**
- * Table of the individual cases, such as overdrafts, that a metric counted, grouped by kind. Cases not listed get
- * a summary row, so that the amounts add up to the total.
+ * Table of the cases, such as overdrafts, that a metric counted. Unlisted ones get a summary row, so that the total
+ * adds up.
  */
 import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../engine/internal.ts';
@@ -102,8 +102,7 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
   const words = useMessages();
   const { look, lookAt, play } = useActions();
   const { key, operations, before, postedAt } = one;
-  // The service that stores this key. Skip transaction coordinators (`isFlow`), such as card terminals, which only
-  // forward payments.
+  // The service that stores this key, skipping those that only forward payments (`isFlow`).
   const service = useApp(
     ({ scenario }) =>
       focusOptions(scenario).find(

@@ -12,10 +12,7 @@ import { formatReading, useCases, useReadings, useSystemText } from '../../base/
 import { CaseTable } from './case-table.tsx';
 import './cases.css';
 
-/**
- * True for the metric that totals all discrepancies. The panel shows it when the user has not chosen a scoreboard
- * row.
- */
+/** True for the metric that totals all discrepancies, which the panel shows by default. */
 const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading !== undefined &&
   'measure' in reading &&

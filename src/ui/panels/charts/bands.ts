@@ -92,7 +92,7 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
         change('held', pair.join('/'), intervention.kind === 'hold'),
       );
     case 'storm':
-      // Identify each storm (a period of message loss) by its start time, so that overlapping storms end independently.
+      // Key each storm (a period of message loss) by its start time, so that overlapping ones end independently.
       return [
         change('storm', `${at}`, true),
         { ...change('storm', `${at}`, false), at: at + intervention.duration },

@@ -1,7 +1,4 @@
-/**
- * Splits time into chart columns of one or more whole seconds, few enough to read. All charts of a run share the
- * columns, so they line up vertically.
- */
+/** Splits time into chart columns of whole seconds. All charts of a run share them, so they line up. */
 import { SECOND } from '../../../engine/internal.ts';
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 
@@ -11,7 +8,7 @@ const COLUMNS_MIN = 8;
 
 export interface Columns {
   readonly now: Micros;
-  /** Column width in microseconds: 1, 2, 4 ... seconds, so that samples fall on column edges. */
+  /** Column width in µs: a power-of-two number of seconds, so that metric samples fall on column edges. */
   readonly step: Micros;
   readonly begun: number;
   /** Number of columns drawn, including empty future columns. */
@@ -30,7 +27,6 @@ export function columnAt({ step }: Columns, at: Micros): number {
   return Math.max(0, Math.ceil(at / step) - 1);
 }
 
-/** Groups finished operations by the column in which they finished, oldest first. */
 export function closedByColumn(
   columns: Columns,
   operations: readonly OperationRecord[],

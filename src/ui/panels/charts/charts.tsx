@@ -9,7 +9,6 @@ import { divergenceSeries, messagesOf } from './series.ts';
 
 const LINES = 120;
 const longest = (names: readonly string[]): number => Math.max(...names.map((name) => name.length));
-/** Text for a missing value: "not yet" if the column is still in progress, otherwise "none". */
 const missingValueText = ({ meters, columns }: SharedChartState, column: number): string =>
   columns.now < (column + 1) * columns.step ? meters.charts.notYet : meters.charts.none;
 

@@ -19,7 +19,7 @@ export interface SharedChartState {
   readonly columns: Columns;
   readonly bands: readonly Band[];
   readonly clashes: readonly number[];
-  /** The selected column. Null follows the newest column. */
+  /** Index of the selected column. Null means always select the newest. */
   readonly read: number | null;
   readonly onRead: (column: number | null) => void;
   readonly operations: readonly (readonly OperationRecord[])[];
@@ -162,7 +162,7 @@ function PlotView(props: ChartFrameProps) {
   );
 }
 
-/** Draws faults as grey full-height bands, with a labelled row per kind, since colour does not distinguish them. */
+/** Draws faults as full-height bands. All are grey, so each kind also gets a labelled row. */
 function Bands({ shared, plot }: { readonly shared: SharedChartState; readonly plot: Plot }) {
   const { bands } = shared.meters.charts;
   return faultStripRows(plot, shared.bands, (kind) => bands[kind]).map((row) => (
@@ -193,7 +193,7 @@ interface ViolationLayout {
   /** X positions of the violations, merged to at most one per 6 px. */
   readonly at: readonly number[];
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
-  /** Rows needed for the violation markers: 0 without violations, 2 if the label does not fit beside them, else 1. */
+  /** Rows for the violation markers: 0 if there are none, 2 if their label needs its own row, else 1. */
   readonly lanes: 0 | 1 | 2;
 }
 

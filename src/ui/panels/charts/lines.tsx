@@ -15,7 +15,7 @@ interface Point {
   readonly value: number | null;
 }
 
-/** With fewer columns than this, every point has a marker; otherwise only isolated points and the last point do. */
+/** Below this many columns every point gets a marker; otherwise only isolated points and the last one. */
 const MARKED_BELOW = 20;
 const MARKS = ['ring', 'square', 'cross'] as const;
 

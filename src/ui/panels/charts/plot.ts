@@ -19,7 +19,6 @@ export interface Plot {
   readonly top: number;
   readonly bottom: number;
   readonly column: number;
-  /** Maps a time in microseconds to an x position. */
   readonly x: (at: number) => number;
   readonly middle: (column: number) => number;
   readonly ticks: readonly { readonly x: number; readonly seconds: number }[];
@@ -73,7 +72,7 @@ export function spread(wanted: readonly number[], bottom: number): readonly numb
   order.forEach(({ y }, rank) => {
     placed.push(Math.max(y, rank === 0 ? -Infinity : placed[rank - 1]! + LABEL_GAP));
   });
-  // Labels pushed below the plot are moved back up, along with those above them.
+  // Move back up any labels pushed past `bottom`, keeping the gap between neighbours.
   for (let rank = placed.length - 1, limit = bottom; rank >= 0; rank--, limit -= LABEL_GAP) {
     placed[rank] = Math.min(placed[rank]!, limit);
   }

@@ -5,7 +5,7 @@ import { OperationTable } from '../operations/operations.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import { ExplanationProof, Reasons } from './proof.tsx';
 
-/** `run` is the checked run's operations, or null for an imported history. */
+/** `run` holds the simulated operations that were checked; null for an imported history. */
 export function ViolationEvidence({
   rung: result,
   run,
@@ -28,7 +28,7 @@ export function ViolationEvidence({
   );
 }
 
-/** The operations in a model's evidence, in the order that the proof mentions them. */
+/** The operations that show a consistency model was violated, in the order that the proof mentions them. */
 function operationsOf(
   { explanation, operations }: ExplainedModelResult,
   run: readonly OperationRecord[],

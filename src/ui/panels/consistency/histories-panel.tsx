@@ -73,7 +73,6 @@ function CheckProgress() {
   );
 }
 
-/** The file picker. A file can also be dropped anywhere on the page (file-drop-listener.ts). */
 function Chooser() {
   const { app } = useShell();
   const { says: text } = useHistoryCheck();

@@ -98,17 +98,14 @@ function aboutText(
   ].join(' ');
 }
 
-/**
- * Shows which consistency models the history satisfies or violates. These results arrive shortly after the main
- * verdict.
- */
+/** Shows which consistency models the history satisfies. They are checked after the main result. */
 function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { judge, says: text } = useHistoryCheck();
   const { promises, again } = useStore(judge.store);
   if (history.judged.kind === 'broken') return null;
   if (!promises) return again && <CheckingModels />;
   const { ladder: report, rules } = promises;
-  // For a transactional history, isolation levels are shown above instead of consistency models.
+  // A transactional history already shows isolation levels, so skip the consistency models.
   if (history.judged.kind === 'history' && history.judged.isolation)
     return <InvariantResults rules={rules} run={null} />;
   return (

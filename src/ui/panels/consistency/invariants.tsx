@@ -40,7 +40,6 @@ export function InvariantResults({
   );
 }
 
-/** An invariant's status: violated (`broken`), `held`, or never tested (`vacuous`). It is never undecided. */
 function standingOf({ verdict }: InvariantReport): 'held' | 'broken' | 'vacuous' {
   if (verdict === 'violated') return 'broken';
   return verdict === 'ok' ? 'held' : 'vacuous';

@@ -29,10 +29,7 @@ function TornPage() {
 
 const line = { fill: 'none', stroke: 'currentColor', strokeLinecap: 'round' } as const;
 
-/**
- * A model’s result icon in a 24 × 24 box: filled = held, crossed diamond = violated, empty circle = untested,
- * pending mark = unknown.
- */
+/** A consistency model's result icon (24 × 24): filled = held, crossed diamond = violated, empty circle = untested. */
 export function StandingShape({ standing }: { readonly standing: ModelStatus }) {
   switch (standing) {
     case 'held':

@@ -1,6 +1,6 @@
 /**
- * Lists the consistency models from strongest to weakest, each with its result for this history. Models above the
- * divider cannot stay available during a partition. The implication diagram is decorative.
+ * Lists each consistency model's result, strongest first. A divider sets off those that are unavailable during a
+ * partition.
  */
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 import { CONSISTENCY_MODELS, UNDER_CUT } from '../../../engine/index.ts';
@@ -25,7 +25,6 @@ export function ModelReportView({
   readonly ladder: ExplainedModelReport;
   /** The run's operations, or null for an imported history. */
   readonly run: readonly OperationRecord[] | null;
-  /** The simulated time up to which the run was checked. */
   readonly at?: Micros;
 }) {
   const { says: text } = useHistoryCheck();

@@ -18,6 +18,6 @@ export function modelStatusText(
   const standing = modelStatusOf(result);
   if (standing === 'broken' || standing === 'vacuous') return standings[standing];
   if (standing === 'unknown') return standings[result.why ?? 'other'];
-  // A model checked on replica state has no count of checked replies, so its text says that the replicas converged.
+  // A model checked against replica state has no reply count to report, so say that the replicas agreed.
   return result.basis === 'state' ? standings.agreed : standings.held({ n: result.checked });
 }

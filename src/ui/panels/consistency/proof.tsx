@@ -22,7 +22,7 @@ export function OperationSentences({ operations }: Pick<Explanation, 'operations
   );
 }
 
-/** Renders only a proof's reasoning, for use beside a table or diagram that already shows the operations. */
+/** Renders a proof's reasoning without its operations, which an adjacent table or diagram shows. */
 export function Reasons({ explanation }: { readonly explanation: Explanation }) {
   const { records } = useHistoryCheck();
   return reasonSentences(records, explanation).map((sentence) => <p key={sentence}>{sentence}</p>);

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
-/** Focuses the element if `wanted` and the focus was lost. Does nothing if the user has moved it elsewhere. */
+/** Focuses the element if `wanted` is true and no other element has the focus. */
 export function useLostFocus<Place extends HTMLElement>(wanted = true): RefObject<Place | null> {
   const place = useRef<Place>(null);
   useEffect(() => {

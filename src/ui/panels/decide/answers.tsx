@@ -1,4 +1,4 @@
-/** The consistency-level advisor's form: data centres and their traffic, round-trip times, kind of data and deadline. */
+/** The consistency-level advisor's form: data centres, traffic, round-trip times, kind of data and deadline. */
 import { useState } from 'react';
 import { CITY_NAMES, DECISION_DATA, DECISION_LEVELS } from '../../../engine/internal.ts';
 import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../../../engine/internal.ts';

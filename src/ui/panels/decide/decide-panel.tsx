@@ -1,4 +1,4 @@
-/** The consistency-level advisor: five inputs on the left; the recommendation and its grid of results on the right. */
+/** The consistency-level advisor: inputs on the left, recommendation and results grid on the right. */
 import { useMemo, useState, useSyncExternalStore } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';

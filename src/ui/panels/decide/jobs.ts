@@ -1,7 +1,7 @@
 import { createDraft } from '../../../store/jobs/decision-draft.ts';
 import { createGridRuns, createLoadRuns } from '../../../store/jobs/decision-runs.ts';
 
-/** Module-level, so that the form's inputs and results survive closing the panel to view one of the runs. */
+/** Module-level, so that the form's inputs and results survive closing the panel. */
 export const draft = createDraft();
 export const gridRuns = createGridRuns();
 export const loadRuns = createLoadRuns();

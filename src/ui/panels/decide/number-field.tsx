@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count } from '../../../i18n/format.ts';
 
-/** Accepts Devanagari digits, grouping commas, as in 25,000 and 1,00,000, and a decimal comma otherwise. */
+/** Parses a typed number. Accepts Devanagari digits, grouping commas (25,000 or 1,00,000) and a decimal comma. */
 function numberIn(typed: string): number {
   const text = typed
     .normalize('NFKC')

@@ -1,4 +1,4 @@
-/** The results grid of consistency levels by failure scenarios, with the selected cell's details below. */
+/** The grid of results per consistency level and failure scenario, with the selected cell's details below. */
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../../engine/internal.ts';
@@ -33,7 +33,7 @@ export function DecisionGrid(props: {
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
-  // Failures are the columns only on a wide screen with few of them; otherwise consistency levels are.
+  // Put failures in columns if the screen is wide and they are few; otherwise put consistency levels there.
   const isAcross = isWide && failures.length <= COLUMNS_MAX;
   const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
   const cellAt = (a: number, b: number) => {

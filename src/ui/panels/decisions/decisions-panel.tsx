@@ -1,7 +1,4 @@
-/**
- * Lists the scenario's decisions (named interventions): who made each, and when. Disabling or moving one replays
- * the run.
- */
+/** Lists the scenario's decisions (named interventions). Disabling or moving one replays the run. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../engine/index.ts';
 import { readingsInTemplate } from '../../../engine/internal.ts';
@@ -78,10 +75,7 @@ export function DecisionsPanel() {
   );
 }
 
-/**
- * Returns a function that gives the case study's text about what the operator knew just before a decision, with the
- * metrics of that time.
- */
+/** Returns a function that describes what the operator could see just before a decision, metrics included. */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system } = useShell();
   const run = useApp((state) => state.run);

@@ -12,7 +12,6 @@ export interface EditorContextValue {
   readonly draft: Scenario;
   readonly says: EditorMessages;
   readonly tongue: ProblemTextContext;
-  /** Validation errors, in field order. */
   readonly problems: readonly Problem[];
   /** Warnings: the draft can run, but probably not as intended. */
   readonly doubts: readonly ScenarioWarning[];
@@ -28,7 +27,7 @@ export function useEditor(): EditorContextValue {
   return context;
 }
 
-/** The editor messages for the fields under `path`, adapted to the kind of value that their key holds. */
+/** The editor's text for the fields under `path`, adapted to their key's kind of value, such as minutes. */
 export function useMessagesAt(path: string): EditorMessages {
   const { says: text, draft } = useEditor();
   return wordsAt(text, draft, path);

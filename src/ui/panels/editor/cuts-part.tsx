@@ -44,7 +44,7 @@ export function NamedCuts() {
   );
 }
 
-/** The links of a named cut or of an intervention. */
+/** Form field for choosing the links that a named partition or an intervention affects. */
 export function CablesField(props: {
   readonly path: string;
   readonly of: Pick<NamedCut, 'fibres' | 'where'>;
@@ -53,8 +53,7 @@ export function CablesField(props: {
   const { draft, says: text } = useEditor();
   const set = useSet();
   const choose = (fibres: readonly string[]) => {
-    // `where` is each link's cut position, per mille of its length. Keep existing positions, and cut a new link in the
-    // middle.
+    // `where` is each link's cut position, per mille. Keep existing ones, and cut a new link in the middle.
     const where = of.where && fibres.map((id) => of.where?.[of.fibres.indexOf(id)] ?? 500);
     set(path, { ...of, fibres, ...(where && { where }) });
   };

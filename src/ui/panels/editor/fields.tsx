@@ -26,7 +26,7 @@ export function useValue(path: string): unknown {
   );
 }
 
-/** Returns a field setter; `undefined` removes the field. Consecutive `typing` changes form one undo step. */
+/** Returns a field setter; `undefined` removes the field. Consecutive `typing` edits are undone together. */
 export function useSet(): (path: string, value: unknown, typing?: boolean) => void {
   const { editor } = useEditor();
   return (path, value, typing = false) =>
@@ -83,7 +83,7 @@ interface FieldProps {
   readonly optional?: boolean;
 }
 
-/** An input with its label and its validation message. Leaving it ends the undo step. */
+/** An input with its label and validation message. All edits until blur are undone together. */
 export function InputField({ path, label, ...input }: FieldProps & ComponentProps<'input'>) {
   const { editor } = useEditor();
   const { aria, note } = useFieldValidation(path);
@@ -126,7 +126,7 @@ export function NumberField({
       value={goesOn ? typed : now}
       onChange={({ target }) => {
         setTyped(target.value);
-        // An emptied required field becomes NaN instead of being removed.
+        // Store an emptied optional field as absent, and an emptied required one as NaN.
         const none = optional ? undefined : Number.NaN;
         set(path, target.value === '' ? none : parseInUnit(unit, target.value), true);
       }}
@@ -186,11 +186,10 @@ export function NameField({
   );
 }
 
-/** Options that show the names as they are. */
 export const plainOptions = (names: readonly string[]): Option[] =>
   names.map((name) => [name, name]);
 
-/** Returns a function that makes options of sites, hosts, links or clients, under their display names. */
+/** Returns a function that turns sites, hosts, links or clients into select options with display names. */
 export function useOptions(nameOf = placeName) {
   const words = useMessages();
   return (items: readonly (string | { readonly id: string })[]): Option[] =>
@@ -208,7 +207,6 @@ export function ChoiceField(props: {
   readonly read?: (value: string) => unknown;
   readonly onChoose?: (value: string) => void;
   readonly value?: string;
-  /** Set if the options are long, to give the select the full width. */
   readonly wide?: boolean;
 }) {
   const set = useSet();

@@ -22,7 +22,7 @@ function ErrorCount({ n }: { readonly n: number }) {
   return n > 0 && <em className="edit-count-wrong">{text.wrongHere({ n })}</em>;
 }
 
-/** Props of a `<details>` whose state the editor keeps, under `path`. */
+/** Props for a `<details>` element whose open state is stored in the editor under `path`. */
 function useFold(path: string) {
   const { editor } = useEditor();
   const open = useEditing(({ unfolded }) => unfolded.has(path));

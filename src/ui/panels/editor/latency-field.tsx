@@ -25,7 +25,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
   const set = useSet();
   const latency = (useValue(path) as LatencySpec | undefined) ?? NONE;
   const within = path.includes('.parts.');
-  // Nested mixtures of latency distributions are not offered, because a flat mixture is equivalent.
+  // Do not offer a mixture inside a mixture, since a flat one is equivalent.
   const kinds = LATENCY_KINDS.filter(
     (kind) => !within || kind !== 'mixture' || kind === latency.kind,
   );

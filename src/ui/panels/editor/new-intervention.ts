@@ -37,10 +37,7 @@ function leftCut({ timeline }: Scenario): string[] {
   return [...cut];
 }
 
-/**
- * The hosts that run `service` under every strategy. A strategy may move the service, and an intervention must be valid
- * under all of them.
- */
+/** The hosts that run `service` under every strategy, so that an intervention on them is always valid. */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;
   const moves = Object.values(draft.strategies ?? {})
@@ -52,7 +49,7 @@ function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   return common.length > 0 ? common : [...hosts];
 }
 
-/** Suggests the next timeline entry: a heal if links are cut, else a cut, or a crash if there are no links. */
+/** Suggests the next intervention: a heal if links are cut, else a cut, or a crash if there are no links. */
 export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
   if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
   return defaultIntervention(draft, leftCut(draft).length > 0 ? 'heal' : 'cut', at);
@@ -107,7 +104,8 @@ export function defaultIntervention(
       return service && last ? { kind, at, service, host: last } : null;
     }
     case 'switch': {
-      // A policy that changes the voters works only under Raft.
+      // Find a service that can switch mode. One whose policy changes the primary or the voters needs Raft, so it
+      // cannot.
       const service = Object.entries(draft.services).find(
         ([, one]) =>
           !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),
@@ -145,7 +143,7 @@ function defaultClientIntervention(
   }
   const key = phone.key ?? Object.keys(service.initial)[0];
   if (key === undefined) return null;
-  // If the key's data type has custom operations, default to a read.
+  // Default to a write, or to a read if the key is read-only or has custom operations.
   const change =
     datatypeActions(service, key).length === 0 && CHANGES[valueKindOfKey(service, key)];
   const act = change

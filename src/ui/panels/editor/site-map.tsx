@@ -41,7 +41,6 @@ interface Grip {
   dragged: boolean;
 }
 
-/** Role for an SVG that has interactive children. */
 const AS_GROUP = { role: 'group' } as const;
 
 type Rings = readonly (readonly LonLat[])[];
@@ -63,10 +62,7 @@ function useLand(draft: Scenario): Rings {
   return across ? country : COAST;
 }
 
-/**
- * The map's bounds, kept fixed while the sites stay inside. If they followed the sites, dragging an outermost site
- * would not appear to move it.
- */
+/** The map's bounds, fixed while the sites fit inside. Otherwise they would follow a dragged outermost site. */
 function useFrame(draft: Scenario): readonly [GeoBounds, () => void] {
   const places = sitesWithCoordinates(draft);
   const [saved, setSaved] = useState<{ frame: GeoBounds; count: number } | null>(null);
@@ -181,7 +177,7 @@ function SiteHandle(props: {
   const hosts = draft.hosts.filter((host) => host.site === site.id).length;
   const moveTo = (x: number, y: number) => {
     const { lon, lat } = placeAt(frame, x, y);
-    // A drag is one undo step, as is a series of arrow key presses until blur.
+    // A whole drag, or all arrow key presses until blur, is undone as one edit.
     editor.edit(`sites.${index}`, (now) =>
       withValue(withValue(now, ['sites', index, 'lon'], lon), ['sites', index, 'lat'], lat),
     );
@@ -203,7 +199,6 @@ function SiteHandle(props: {
     const held = grip.current;
     if (!held || !event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const { x, y } = pointer(event);
-    // Ignore the small movement that comes with a tap.
     if (!held.dragged && Math.hypot(x - held.from.x, y - held.from.y) < SLOP) return;
     held.dragged = true;
     const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));

@@ -43,7 +43,7 @@ export function ClientInterventionFields({
   const choose = (id: string) =>
     editor.edit(null, (now) => {
       const uses = now.clients.find((each) => each.id === id)?.service ?? '';
-      // The new client may use another service, so adjust the key and host to that service.
+      // The newly chosen client may use another service, so adjust the key and host to match.
       return repairServiceReferences(withValue(now, [...path.split('.'), 'client'], id), uses);
     });
   return (

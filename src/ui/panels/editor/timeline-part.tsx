@@ -227,7 +227,7 @@ function Pairs({
   );
 }
 
-/** An unused host pair: the reverse of the last pair if available, otherwise any. Null if all are used. */
+/** An unused host pair, preferably the reverse of the last one in `pairs`. Null if all are used. */
 function freePair(
   hosts: readonly string[],
   pairs: readonly (readonly [string, string])[],

@@ -98,7 +98,7 @@ function latencyText(text: EditorMessages, latency: LatencySpec): string {
   return text.about({ time: shortTime(median) });
 }
 
-/** Two sites that have no link yet, preferring the newest site, which the user most likely wants to connect. */
+/** Two sites that have no link yet, preferring the newest site. */
 function unjoined({ sites, fibres }: Scenario): readonly [string, string] | null {
   for (const [i, b] of [...sites.entries()].toReversed()) {
     for (const a of sites.slice(0, i)) {

@@ -51,7 +51,7 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
     });
     return svgPicture(words, await Promise.all(systems));
   };
-  /** Builds a CSV. When several runs are compared, `heading` is the title of the column that names each row's run. */
+  /** Builds a CSV. With several compared runs, adds a column titled `heading` that names each row's run. */
   const table = async (
     heading: string,
     tableOf: (source: MetricsExportSource) => Table,

@@ -1,13 +1,12 @@
 /** Embeds the Devanagari web font in an exported image, if the page had to load it. */
 
 const DEVANAGARI = /U\+0?900/i;
-/** Family name of the font that is embedded in exported images. */
 export const EMBEDDED_FONT_FAMILY = 'Carried';
 
 const inBase64 = (bytes: Uint8Array): string =>
   btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 
-/** The page's @font-face rules. A cross-origin stylesheet's rules cannot be read. */
+/** The page's @font-face rules. Throws if a stylesheet is cross-origin. */
 function faces(): readonly CSSFontFaceRule[] {
   return Array.from(document.styleSheets, ({ cssRules }) => [...cssRules])
     .flat()

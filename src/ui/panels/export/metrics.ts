@@ -1,7 +1,4 @@
-/**
- * Exports the metrics as tables. Each row has a language-independent name, a value, the total that the value is
- * out of, a unit and a localised label.
- */
+/** Exports the metrics as tables. Each row has an id, a value, its denominator, a unit and a localised label. */
 import { focusOf } from '../../../store/run/focus.ts';
 import { currentMode } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -126,7 +123,7 @@ function replicaRows({
     slice.operations.filter(({ id }) => id === version),
   );
   const amount = lost.reduce((sum, one) => sum + amountAsked(one), 0);
-  // A declined payment counts as answered, but is neither a read nor a successful write.
+  // Count declined payments separately: they are answered, but are neither reads nor successful writes.
   const declined = slice.operations.filter(({ outcome }) => outcome === 'declined').length;
   const { charts } = meters;
   return [

@@ -1,7 +1,4 @@
-/**
- * Exports the map as a standalone image, with the caption above, and the clients' values and the verdict below. It
- * has no external references, and all colours are inlined.
- */
+/** Exports the map, caption, client values and consistency result as a self-contained image. */
 import { currentMode } from '../../../store/run/main-service.ts';
 import { outcomesOf } from '../../../store/run/recounts.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -21,10 +18,7 @@ const LINE = 1.35;
 /** PNG width in pixels, enough for a projector. */
 const PNG_WIDTH = 1920;
 
-/**
- * Selects the lines from map pins to client cards. They are omitted because the image lists the clients below the
- * map.
- */
+/** Matches the lines from map pins to client cards, which the exported image omits. */
 const TETHER_SELECTOR = '.map-tether';
 
 interface TextBlock {
@@ -65,7 +59,7 @@ const said = (broken: string | null): readonly TextBlock[] =>
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/** The caption for the exported image, built as for a read-only run so that it has no prompts to click or tap. */
+/** The exported image's caption. Treats the run as locked, so that it has no prompts to click. */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 
@@ -146,10 +140,7 @@ interface DrawnMap {
   readonly markup: string;
 }
 
-/**
- * Captures one map as SVG. The page's `font` is stripped from message labels, so that they inherit the image's
- * font.
- */
+/** Captures one map as SVG. Strips `font` from message labels, so that they inherit the image's font. */
 async function mapOf(mapElement: HTMLElement, font: string): Promise<DrawnMap> {
   const canvas = mapElement.querySelector<HTMLCanvasElement>('canvas.map-layer');
   const [lower, upper] = mapElement.querySelectorAll<SVGSVGElement>('svg.map-layer');

@@ -26,7 +26,7 @@ const NOTHING: Paint = { colour: 'none', opacity: 0 };
 
 const hex = (part: number): string => Math.round(part).toString(16).padStart(2, '0');
 
-/** Parses a computed paint into a hex colour and a separate opacity, which all programs can read. */
+/** Splits a computed fill or stroke into a hex colour and an opacity, which any SVG viewer can read. */
 export function paintOf(value: string): Paint {
   const pattern = /^url\("?[^"#]*#([^")]+)"?\)/.exec(value);
   if (pattern) return { colour: `url(#${pattern[1]})`, opacity: 1 };

@@ -13,7 +13,7 @@ import { ToggleButton } from '../../base/buttons.tsx';
 interface ActiveFault {
   readonly key: string;
   readonly what: string;
-  /** Label of the button that ends the fault. Empty for a storm (timed message loss), which cannot be ended early. */
+  /** Label of the button that ends the fault. Empty for timed message loss, which cannot be ended early. */
   readonly how: string;
   readonly end: UntimedIntervention | null;
 }

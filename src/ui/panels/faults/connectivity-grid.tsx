@@ -1,7 +1,4 @@
-/**
- * The connectivity grid: rows are senders, columns are receivers, and each cell blocks or unblocks one direction. Arrow
- * keys move between cells.
- */
+/** A grid of senders (rows) and receivers (columns), in which each cell blocks or unblocks one direction. */
 import { useRef, useState } from 'react';
 import type { ComponentProps, KeyboardEvent } from 'react';
 import { shortPlaceName } from '../../../i18n/names.ts';
@@ -22,7 +19,7 @@ const STEPS: Readonly<Record<string, GridPosition>> = {
   ArrowDown: [1, 0],
 };
 
-/** The cell that an arrow key moves to, or null. Row 0 and column 0 are headers that toggle a whole column or row. */
+/** The cell that an arrow key moves to, or null. Row 0 and column 0 are the header buttons. */
 function stepped(key: string, [row, column]: GridPosition, size: number): GridPosition | null {
   const step = STEPS[key];
   if (!step) return null;
@@ -37,10 +34,7 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
   return nameOf(site) === nameOf(id) ? shortPlaceName(words, site) : nameOf(id);
 };
 
-/**
- * The intervention that toggles a fault (blocking or holding messages) on these host pairs: off if all have it,
- * otherwise on.
- */
+/** The intervention that toggles blocking or holding messages on `pairs`: off if all have it, otherwise on. */
 function togglePairs(
   pairs: readonly DirectedHostPair[],
   on: readonly DirectedHostPair[],

@@ -6,8 +6,7 @@ import { isPair } from '../../text/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * The connectivity state from `from` to `to`. Blocked or held messages take priority, since those faults outlast
- * repairs and restarts.
+ * The state of the path from `from` to `to`. Blocked and held take priority, as they outlast link repairs and restarts.
  */
 export function linkStateBetween(
   { faults, groups }: Network,
@@ -32,8 +31,8 @@ export type HostIsolation =
   | { readonly kind: 'some-deaf'; readonly count: number; readonly of: number };
 
 /**
- * Classifies a host's isolation by message blocks alone: `dumb` cannot send, `deaf` cannot receive, `alone` is both,
- * and `some-deaf` cannot send to some hosts.
+ * Classifies a host by its blocked directions: `dumb` cannot send, `deaf` cannot receive, `alone` is both, `some-deaf`
+ * cannot send to some.
  */
 export function hostIsolation(
   { faults }: Network,

@@ -1,10 +1,7 @@
 import { allFrom, allTo, bothWays, isPair } from '../../text/host-pairs.ts';
 import type { DirectedHostPair } from '../../text/host-pairs.ts';
 
-/**
- * Groups directed host pairs as the user would have selected them: all from a host, all to a host, both
- * directions, then single pairs.
- */
+/** Groups directed host pairs for display: all from one host, all to one host, both directions, then single pairs. */
 export function groupHostPairs(
   pairs: readonly DirectedHostPair[],
   hosts: readonly string[],

@@ -3,10 +3,7 @@ import { interventionNoticeText as noticeOfDeed } from '../../text/intervention-
 import { messageText } from '../../text/message-intervention-text.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/**
- * Notice for an intervention aimed at one network message that this run never sends, as can happen after a mode
- * change.
- */
+/** Notice for an intervention whose target message is never sent, as can happen after a mode change. */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',
   parameters: { inVain: 1 },

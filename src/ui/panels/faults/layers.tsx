@@ -39,7 +39,6 @@ export function faultMapLayers(props: {
   readonly onStormGone: () => void;
   readonly onHold: (held: boolean) => void;
   readonly isOneOfSeveral: boolean;
-  /** Returns a frame's in-flight messages as the dots drawn on the map. */
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
   readonly onAim: (aim: Partial<FaultSelection>) => void;
 }): FaultLayers {

@@ -1,6 +1,6 @@
 /**
- * Icons for the state of one direction between two hosts: disc = open, cross = blocked, bars = messages held, gap
- * = cut, ring = host down or paused.
+ * Icons for one direction between two hosts: disc = open, cross = blocked, bars = held, gap = cut, ring = host down or
+ * paused.
  */
 import type { LinkState } from '../../../i18n/faults/shapes.ts';
 

@@ -38,8 +38,7 @@ function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number
 }
 
 /**
- * Draws faults on the cables: waves for a storm, chevrons for a one-way link, and icons for blocked or held
- * messages. This layer lies between the cables and the messages.
+ * Draws faults on the cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages.
  */
 export function CableMarks({ layout, tongue: context, slice }: MarksProps) {
   const { faults, cuts } = slice;
@@ -71,10 +70,7 @@ const RECEIVER_OFFSET = 240;
 
 type Pair = readonly [from: string, to: string];
 
-/**
- * Replaces the many host pairs that a predefined one-way partition blocks with the few links that it crosses, to keep
- * the map readable.
- */
+/** Replaces the many host pairs blocked by a one-way partition with its few links, to keep the map readable. */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
   { layout, tongue: context }: MarksProps,
@@ -199,8 +195,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Short descriptions of a replica's faults, except crash and pause. With `plates` (labels on the map), omits partial
- * blocks, which the map draws as icons.
+ * Short descriptions of a replica's faults, except crash and pause. For map labels (`plates`), omits partial blocks,
+ * which have icons.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,
@@ -240,7 +236,7 @@ function muteText(
   }
 }
 
-/** Draws a text label on each faulty link and under each faulty replica's value. This layer lies above the messages. */
+/** Draws a text label on each faulty link and replica, above the messages. */
 export function FaultTags({ layout, tongue: context, slice }: MarksProps) {
   const size = tagSize(layout);
   const small = layout.kind === 'phone';

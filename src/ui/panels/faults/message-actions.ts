@@ -8,7 +8,7 @@ import { amountAsked } from '../../text/phone-text.ts';
 import { capital } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/** How long a timed hold delays a message: long enough for any competing message to arrive first. */
+/** How long the "hold" fault delays a message: enough for any competing message to arrive first. */
 const TIMED_HOLD: Micros = 1_000_000;
 
 /** Describes a message and its client's operation, e.g. "Asha’s request · pay ₹400". */

@@ -39,8 +39,7 @@ function Messages({
   const { tongue: context, slice } = breaking;
   const { message: text } = context.says;
   const [all, setAll] = useState(false);
-  // The selected message. Cleared after an action, so that a second press does not affect the next message in the
-  // list.
+  // The selected message. Cleared after each action, so that a second press cannot hit the next one.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
   const flights = inFlightMessages(frame);
   const near = flights.filter(({ weight }) => weight !== 'background');

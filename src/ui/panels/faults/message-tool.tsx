@@ -1,7 +1,4 @@
-/**
- * Makes messages on the map tappable while paused. A tap offers the message's actions, or a choice if several
- * overlap. Keyboard users have the list in the faults panel.
- */
+/** Makes messages on the map tappable while paused. A tap offers their fault actions. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
 import { distance, holds, squareAround } from '../../../render/geometry.ts';
@@ -37,9 +34,7 @@ interface ToolProps {
   readonly isOneOfSeveral: boolean;
 }
 
-/**
- * The point at which a message can be tapped: its position or, if a client's map pin covers that, just beside the pin.
- */
+/** Where a message can be tapped: at its position, or beside the client's map pin if that covers it. */
 function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
   const { at } = dot;
   if (!('client' in at)) return messagePosition(routes, dot);
@@ -51,7 +46,7 @@ function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | 
   return messagePosition(routes, dot);
 }
 
-/** Hit targets for the visible messages. Skips those under a value label or client pin, which takes the tap. */
+/** Hit targets for the visible messages, except those covered by a replica label or client pin. */
 function spotsOn(layout: MapLayout, frame: Frame, dots: readonly DotModel[]): readonly Spot[] {
   const routes = routesOf(layout);
   const flights = new Map(frame.flights.map((flight) => [flight.id, flight]));
@@ -164,7 +159,7 @@ function NoSuchMessageNote({ tongue: context }: ToolProps) {
   return <p className="map-in-vain">{context.says.message.notHere({ what })}</p>;
 }
 
-/** Shows a notice, once per mode and intervention, if the target message does not exist in this run. */
+/** Shows a notice if an intervention's target message is never sent, once per mode and intervention. */
 function NotifyNoSuchMessage({ app }: Pick<ToolProps, 'app'>) {
   const inVain = useApp(({ slice }) => slice.faults.messages?.inVain);
   const notified = useRef(new Set<string>());

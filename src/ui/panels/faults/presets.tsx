@@ -7,7 +7,7 @@ export function Presets(props: {
   readonly means: string;
   readonly presets: readonly Option<number>[];
   readonly now: number;
-  /** The input's label. The value applied is the typed number times `scale`. */
+  /** `by` is the input's label. The typed number is multiplied by `scale`. */
   readonly by: string;
   readonly scale: number;
   readonly min: number;

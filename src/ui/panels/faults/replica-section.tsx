@@ -89,7 +89,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
   );
 }
 
-/** Leadership controls, shown if the host has a replica of a leader-based service. Prefers the displayed service. */
+/** Leadership controls for a host that runs a leader-based service, preferably the displayed one. */
 function Leadership({
   breaking,
   now,

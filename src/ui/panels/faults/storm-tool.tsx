@@ -1,7 +1,4 @@
-/**
- * The storm tool: an area moved over the map by dragging or with the arrow keys. On release it makes the links under it
- * lossy. Simulated time is paused meanwhile.
- */
+/** The storm tool: the user drags an area over the map, and on release the links under it become lossy. */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { pathOf } from '../../../render/geometry.ts';
@@ -21,7 +18,6 @@ const STEPS: Readonly<Record<string, Point>> = {
 };
 /** Drawing units moved per arrow key press. */
 const STEP = 1.5;
-/** Pixels moved before a press becomes a drag. */
 const SLACK = 6;
 
 export interface StormToolProps {
@@ -118,8 +114,7 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
           grip.current = null;
         }}
         onKeyDown={onKeyDown}
-        // With a pointer, the storm is dropped at the end of a drag. This handles only keyboard and screen-reader
-        // clicks (`detail` is 0).
+        // Handle only keyboard and screen-reader clicks (`detail` is 0); a pointer releases by ending its drag.
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">

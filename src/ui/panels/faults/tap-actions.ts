@@ -98,7 +98,7 @@ export function linkActions(
   ];
 }
 
-/** Actions that move a client to each other host: the keyboard and tap alternative to dragging its pin. */
+/** Menu actions that move a client to another host, as an alternative to dragging its pin. */
 export function clientMoveActions(
   { tongue: context, slice, act }: TapActionContext,
   client: string,

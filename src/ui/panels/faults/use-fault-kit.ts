@@ -1,4 +1,4 @@
-/** The texts, menus and map icons for faults other than cuts. Lazy-loaded to keep the initial bundle small. */
+/** Lazy-loads the text, menus and map icons for faults other than cuts. */
 import { useCallback, useState } from 'react';
 import { loadFaultMessages } from '../../../i18n/catalogues.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
@@ -15,10 +15,7 @@ const loadKit: Load<FaultKit> = async (language) => {
   return { says: text, tools };
 };
 
-/**
- * Lazy-loads the fault UI (`FaultKit`) once `wanted` is true. Returns null until it has loaded, or 'missing' if
- * loading failed.
- */
+/** Loads the fault UI once `wanted` is true. Returns null until then, or 'missing' if loading failed. */
 export function useFaultKit(
   wanted: boolean,
   /** Changing this number retries a failed load. */

@@ -23,7 +23,6 @@ export interface FaultPanelContext {
 
 const NO_FAULT: HostFault = { paused: false, waiting: 0, clockOffset: 0, diskExtra: 0 };
 
-/** The current state of each host that runs a replica, in scenario order. */
 export function hostsNow(
   { words, scenario }: FaultTextContext,
   { faults }: State['slice'],

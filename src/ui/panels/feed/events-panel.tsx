@@ -21,7 +21,7 @@ export function EventsPanel({ inside }: InternalsPanelProps) {
   const { openPanel } = useActions();
   const { app } = useShell();
   const show = (view: (typeof VIEWS)[number]) => {
-    // Forget any operation or time that the diagram was last asked to show, so that it opens at the playhead.
+    // Clear the diagram's previous target, so that it opens at the playhead.
     if (view === 'space-time') focusDiagramOn(app, null);
     openPanel(view);
   };

@@ -54,9 +54,7 @@ const TRAFFIC = { 'crowd.size': 12 };
 const ALL_FIVE = { ...TRAFFIC, 'services.main.read': 5, 'services.main.write': 5 };
 const NO_HINTS = { 'services.main.dynamo.hintedHandoff': false };
 const NO_ROUNDS = { 'services.main.dynamo.antiEntropyInterval': 0 };
-/**
- * Injects a Raft bug that allows two leaders, and disables CheckQuorum so that the old leader does not step down first.
- */
+/** Injects a Raft bug that allows two leaders. CheckQuorum is off so that the old leader does not step down. */
 const BUG = {
   'services.main.raft.bug': 'majority-of-reachable',
   'services.main.raft.checkQuorum': false,

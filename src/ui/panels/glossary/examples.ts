@@ -11,10 +11,7 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/**
- * Opens a glossary term's example. For a plain run, the hint `watch` is shown over the map; lessons and case
- * studies have their own captions.
- */
+/** Opens a glossary term's example. `watch` is the hint shown if it is a plain run, not a lesson or case study. */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {

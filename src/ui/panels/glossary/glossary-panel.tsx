@@ -20,7 +20,7 @@ const plain = (text: string): string =>
     .trim()
     .toLowerCase();
 
-/** The entries whose name matches the filter or, if none does, those whose short or full definition matches. */
+/** The glossary terms whose name matches `filter` or, if none does, those whose definition matches. */
 function matching(messages: GlossaryMessages, filter: string): readonly Term[] {
   const has = (text = ''): boolean => plain(text).includes(plain(filter));
   const spelled = new Set(findTerms(filter).map(({ term }) => term));

@@ -40,7 +40,7 @@ function TermDialog({ says: text, term }: EntryProps) {
       if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
     };
   }, [app, screen]);
-  // Following a term inside the entry removes the focused link, so focus the new heading.
+  // Clicking a term inside the entry replaces the entry and its focused link, so focus the new heading.
   useEffect(() => document.getElementById(heading)?.focus(), [heading]);
   return (
     // A click on the backdrop lands on the dialog itself.

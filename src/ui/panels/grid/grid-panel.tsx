@@ -1,7 +1,4 @@
-/**
- * A grid of a case study's strategies against its scenario variants. Each cell is measured from a separate run, which a
- * click opens.
- */
+/** A grid of a case study's results per strategy and scenario variant. Clicking a cell opens its run. */
 import { useMemo } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';

@@ -18,7 +18,7 @@ interface Props {
   readonly labels: readonly string[];
   readonly cell: (row: number, column: number) => Cell;
   readonly tone?: (row: number, column: number) => 'good' | 'fair' | 'bad' | undefined;
-  /** The cell whose details are shown, if pressing a cell shows them beside the grid. */
+  /** The cell whose details are shown beside the grid, if any. */
   readonly opened?: readonly [row: number, column: number];
   readonly onOpen: (row: number, column: number) => void;
 }
@@ -73,7 +73,7 @@ export function Grid(props: Props) {
   );
 }
 
-/** An empty cell has as many lines as a full one, to avoid a layout shift. */
+/** A cell's values. An empty cell renders the same number of lines, to avoid a layout shift. */
 function Figures(props: Pick<Props, 'says' | 'labels'> & { readonly cell: Cell }) {
   const { says, cell, labels } = props;
   return (

@@ -32,7 +32,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // List the shortcuts that open panels after the time-stepping keys, and the shortcut for this panel last.
+    // Insert the panel shortcuts before the A key's row, but the Keys panel's own before Escape's.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

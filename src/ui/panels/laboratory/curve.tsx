@@ -10,10 +10,7 @@ import '../charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
-/**
- * Scales milliseconds for the shared time axis, which divides by a million (µs to s), so that its labels read in
- * milliseconds.
- */
+/** The shared time axis divides by a million (µs to s). Multiplying by this makes its labels read in ms. */
 const ONE = 1_000_000;
 
 export function FreshnessCurve(props: {
@@ -30,7 +27,7 @@ export function FreshnessCurve(props: {
   const step = (points[1]?.t ?? 1) * ONE;
   const columns = { now: 0, step, begun: points.length, drawn: points.length - 1 };
   const straight = plotOf(columns, { width, plot: HEIGHT, label: 0 }, 0);
-  // Values here are points in time, not intervals, so plot them on the column edges.
+  // Each value belongs to an instant, not an interval, so plot it on a column's edge instead of its middle.
   const plot = { ...straight, middle: (index: number) => straight.x(index * step) };
   const values = points.map(({ value }) => value && value * 100);
   const { curve, foot } = text.own;

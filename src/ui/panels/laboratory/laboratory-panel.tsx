@@ -1,7 +1,4 @@
-/**
- * The laboratory panel: reruns experiments from published papers and compares the results with theirs. One
- * experiment is expanded at a time, and only that one runs.
- */
+/** Reruns experiments from published papers and compares the results. Only the expanded experiment runs. */
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';

@@ -10,7 +10,7 @@ export function Results(props: {
   readonly says: LaboratoryMessages;
   readonly title: string;
   readonly rows: readonly (ExperimentRow | Published)[];
-  /** One entry per row, in order. Empty if nothing has run yet. */
+  /** One measurement per row of the experiment. Empty if nothing has run yet. */
   readonly measured: readonly Measured[];
 }) {
   const { says: text, title, rows, measured } = props;

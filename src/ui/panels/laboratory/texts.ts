@@ -11,7 +11,7 @@ const exactPercentText = (share: number): string => withUnit(hundredths(share), 
 const percentile = (share: number): string => `p${hundredths(share)}`;
 const exactMillisText = (ms: number): string => withUnit(String(ms), 'ms');
 
-/** A row's label. R and W, if any, are rendered separately. */
+/** The label for an experiment's row, without its quorum sizes R and W, which are shown separately. */
 export function subjectText(
   { subjects }: LaboratoryMessages,
   { subject }: Pick<ExperimentRow, 'subject'>,
@@ -42,7 +42,7 @@ export function subjectText(
 
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
-/** Decimal places: as many as the paper's value has, or one more for a percentage. */
+/** Decimal places to show: as many as the paper's value `printed` has, or one more for a percentage. */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;
   if (unit === 'ms') return printed === null ? 2 : digitsOf(printed);

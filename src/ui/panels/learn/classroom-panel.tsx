@@ -22,7 +22,7 @@ export function ClassroomPanel() {
   const isPresenting = useScreen(({ room }) => room);
   const player = usePlayer();
   const { lesson, talk: running } = useProgress();
-  // The chosen presentation, identified by its length in minutes; 0 means use the open lesson instead.
+  // The chosen presentation's length in minutes, which identifies it. 0 means the open lesson.
   const [talk, setTalk] = useState<number>(lesson ? running : 20);
   const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
   if (!context) return null;
@@ -30,7 +30,7 @@ export function ClassroomPanel() {
   const stops = talk === 0 && lesson ? wholeOf(lesson) : stopsOf(talk);
   const choose = (minutes: number): void => {
     setTalk(minutes);
-    // Discard the prepared handout, whose answers belong to the previous talk.
+    // Discard the prepared handout, which was for the previously chosen presentation.
     setPrinted(null);
   };
   const start = (): void => {

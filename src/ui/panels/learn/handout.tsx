@@ -28,7 +28,7 @@ const HASH_SHOWN = 8;
 type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
 const stepAt = ({ lesson, step }: Stop) => lesson.steps[step]!;
 
-/** The handout's exercises, at most `TASKS`: those in the presentation, then others from the same lessons as homework. */
+/** The handout's exercises, at most `TASKS`: the presentation's own, then others from its lessons. */
 function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
     .flatMap((lesson) => lesson.steps.map((_, step) => ({ lesson, step })))
@@ -36,7 +36,7 @@ function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   return [...stops, ...others].filter((stop) => stepAt(stop).exercise).slice(0, TASKS);
 }
 
-/** Renders the handout and prints it whenever the identity of `asked` changes. */
+/** Renders the handout, and prints it each time the `asked` prop is a new object. */
 export function Handout(
   props: LessonTextProps & {
     readonly talk: number;

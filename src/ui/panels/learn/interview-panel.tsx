@@ -13,7 +13,7 @@ import type { LessonTextProps } from './kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/** The demo for each interview question: a lesson step (by lesson and caption key) or a built-in case study. */
+/** Each interview question's demo: a lesson step (lesson id and caption key) or a built-in case study. */
 export const INTERVIEW_DEMOS: Readonly<
   Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
 > = {
@@ -31,7 +31,6 @@ export const INTERVIEW_DEMOS: Readonly<
   proof: ['beat', 'twoMachines'],
 };
 
-/** For each interview question, the built-in case studies that illustrate its answer. */
 export const INTERVIEW_SYSTEMS: Readonly<
   Record<QuestionId, readonly { readonly system: string }[]>
 > = {

@@ -11,7 +11,7 @@ export interface LessonMakerProps extends LessonTextProps {
   readonly material: LessonSourceRun;
   readonly draft: LessonDraft;
   readonly change: (news: Partial<LessonDraft>) => void;
-  /** The result of the last build of the draft, or null if there is none yet. */
+  /** The lesson last built from the draft, or null if none yet. */
   readonly made: MadeLesson | null;
 }
 
@@ -60,7 +60,7 @@ export function MakerTask(props: LessonMakerProps) {
   const { maker: messages } = context.says;
   const { task } = draft;
   const names = subjectsOf(material, 0);
-  // An exercise's default goal: the metric must equal the value that it reached in the lesson author's own run.
+  // An exercise's default goal: the metric `reading` must equal its value in the lesson author's own run.
   const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">

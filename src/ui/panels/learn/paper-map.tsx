@@ -1,4 +1,4 @@
-/** A printable map of the replicas and links in a lesson's scene. Links that are cut at the scene's end are dashed. */
+/** A printable map of a lesson's replicas and links. Links that end up cut are dashed. */
 import type { Scene } from '../../../engine/index.ts';
 import { scenarioOf } from '../../../store/lesson/form.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
@@ -8,7 +8,7 @@ const [WIDTH, HEIGHT] = [300, 220];
 /** Margins for the labels of the outermost sites. */
 const [SIDE, TOP] = [55, 22];
 
-/** A linear scale that stretches the values over the whole axis. The map shows connectivity, not distance. */
+/** A linear scale that maps the range of `values` onto `from`..`to`. */
 function spread(values: readonly number[], from: number, to: number): (value: number) => number {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   return (value) => from + (to - from) * (most > least ? (value - least) / (most - least) : 0.5);

@@ -13,10 +13,7 @@ import { Radio } from '../../base/inputs.tsx';
 import { idsOf } from '../meters/ids.ts';
 import './city.css';
 
-/**
- * Options for a host's processing time per message, in µs: none, a time that keeps up with 200 clients, and one
- * that overloads the hosts.
- */
+/** Options for a host's processing time per message, in µs: none, enough for 200 clients, and overloading. */
 const SERVICE_TIMES = [0, 300, 1000] as const;
 
 export function CrowdPanel() {
@@ -33,7 +30,7 @@ export function CrowdPanel() {
 
 type CrowdText = CityMessages['crowd'];
 
-/** The user's setting at `path`, read from the run so that it shows before the replay finishes. */
+/** The user's setting at `path`. Read from the run, since the scenario updates only after the replay. */
 function chosen({ settings }: Run, path: string): number | undefined {
   const value = settings.findLast((setting) => setting.path === path)?.value;
   return typeof value === 'number' ? value : undefined;

@@ -6,7 +6,7 @@ const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as cons
 export type ConvergenceAfterRepair =
   /** `apart`: a link is still cut, blocked or withholding messages. `no-repair`: no fault has been repaired yet. */
   | { readonly kind: 'apart' | 'no-repair' }
-  /** The replicas still differ, `after` microseconds since the repair. */
+  /** The replicas still differ. `after` is the time since the repair. */
   | { readonly kind: 'not-yet'; readonly after: Micros }
   | { readonly kind: 'converged'; readonly took: Micros; readonly at: Micros };
 

@@ -26,7 +26,7 @@ const LOST_LISTED = 8;
 
 const tookOf = (one: OperationRecord): number => one.finishedAt - one.invokedAt;
 
-/** The latency table. Each value opens the operations that took at least that long. */
+/** The latency table. Clicking a value lists the operations that took at least that long. */
 export function LatencySection({ meters, slice }: MetricsSectionProps) {
   const found = (kind: 'read' | 'write', least: number): readonly number[] =>
     idsOf(
@@ -166,8 +166,7 @@ export function Lost({ all, meters, slice }: MetricsSectionProps) {
 export function MessagesSection({ meters, slice }: MetricsSectionProps) {
   const { sent, serving, answered } = slice.meters.traffic;
   const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
-  // Number of operations that a click on the request count lists. 0 (not clickable) with several services, which have
-  // no combined list.
+  // Operations listed on a click. With several services there is no combined list, so 0 disables the link.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });

@@ -1,4 +1,4 @@
-/** A number that opens the list of operations behind it. Renders `otherwise` if there are none. */
+/** A number that, when clicked, lists the operations it counts. Renders `otherwise` if there are none. */
 import type { ReactNode } from 'react';
 import { useActions } from '../../base/context.ts';
 import { NumberButton } from '../../base/buttons.tsx';

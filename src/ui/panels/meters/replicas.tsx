@@ -12,15 +12,12 @@ import { convergenceAfterRepair } from './convergence.ts';
 import { idsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
-/**
- * The host of each replica, indexed by slot (the replica's index when all services' replicas are numbered
- * consecutively).
- */
+/** The host of each replica, with all services' replicas numbered consecutively. */
 function hostsOf(scenario: Scenario): readonly string[] {
   return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
 }
 
-/** Number of replicas in the service being viewed or, if the user has no choice of what to view, in all services. */
+/** Number of replicas in the displayed service, or in all services if the user cannot select one. */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;
 

@@ -1,7 +1,4 @@
-/**
- * The four session guarantees for each client. They are not shown on the client's own card, since a client cannot
- * know whether they held. An untested guarantee is reported as untested, not as held.
- */
+/** Shows whether each of the four session guarantees held, was violated or was never tested, per client. */
 import { useEffect, useMemo, useRef } from 'react';
 import type { SessionStatus } from '../../../engine/index.ts';
 import type { Phone } from '../../../store/state/state.ts';
@@ -28,14 +25,13 @@ type Guarantee = (typeof DISPLAYED_GUARANTEES)[number];
 type Status = SessionStatus[Guarantee];
 type Standing = 'held' | 'broken' | 'vacuous' | 'unknown';
 
-/** The displayed status of a session guarantee, matching the checker's verdict. */
 export function sessionStatusOf({ violations, checked, undecided }: Status): Standing {
   if (violations > 0) return 'broken';
   if (checked === 0) return 'vacuous';
   return undecided > 0 ? 'unknown' : 'held';
 }
 
-/** Scrolls to and focuses this section if the user came from the violated-guarantee warning on a client's card. */
+/** Scrolls to and focuses this section if the user clicked a violation warning on a client's card. */
 function useFocusIfRequested() {
   const { screen } = useShell();
   const place = useRef<HTMLElement>(null);

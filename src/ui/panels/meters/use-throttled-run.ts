@@ -1,6 +1,5 @@
 /**
- * The state that a metrics panel shows. It updates with each run summary (at most five times a second), but only
- * once a second with thousands of operations, where each update means a full recount.
+ * The state for a metrics panel, throttled to once a second for large runs, since each update recounts all operations.
  */
 import { useRef } from 'react';
 import type { State } from '../../../store/state/state.ts';

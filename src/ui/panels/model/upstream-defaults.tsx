@@ -1,7 +1,4 @@
-/**
- * Compares the simulator's defaults with those of etcd and Cassandra, grouped by which protocol each difference
- * favours, with a button to use the real systems' values.
- */
+/** Compares the simulator's defaults with etcd's and Cassandra's, with a button to use theirs. */
 import { useMemo } from 'react';
 import { compareDefaults, shippedChange } from '../../../store/run/as-shipped.ts';
 import type { Original } from '../../../engine/index.ts';
@@ -50,10 +47,7 @@ interface Row {
   readonly shipped: string | undefined;
 }
 
-/**
- * The settings whose defaults differ between the simulator and the real systems. Those that the scenario sets
- * explicitly are omitted, as no default applies.
- */
+/** The settings whose defaults differ from the real systems', except those that the scenario sets itself. */
 function rowsOf(
   inside: InsideMessages,
   { ours, shipped, originals }: DefaultsComparison,

@@ -9,7 +9,6 @@ const PANEL_IDS = Object.keys(PANELS) as PanelId[];
 
 export function MenuRows(props: {
   readonly place: NonNullable<PanelDescriptor['place']>;
-  /** Panels to omit because they are already listed elsewhere. */
   readonly without?: readonly PanelId[];
 }) {
   return PANEL_IDS.map((panel) => {

@@ -26,8 +26,7 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
 }
 
 /**
- * A button that opens a failure test's run with its incident report: at the end for a violation or a restart test, else
- * just before the fault is repaired.
+ * A button that opens a failure test's run: at its end for a violation or a restart test, else just before the repair.
  */
 function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: string }) {
   const { w, operate, plan, one, what } = props;

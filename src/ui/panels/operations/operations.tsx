@@ -140,7 +140,6 @@ function askedText(words: Messages, text: ProofMessages | null, one: OperationRe
     : words.operations.write({ amount });
 }
 
-/** Explains why an operation failed or has an unknown outcome. Null if it was answered. */
 export function whyText(
   words: Messages,
   { why: text }: ProofMessages,
@@ -152,7 +151,7 @@ export function whyText(
   const gathered = one.reply?.gathered ?? { have: 0, of: 0, need: 0 };
   switch (one.why) {
     case 'no-leader':
-      // A majority was reachable but had no leader, so an election was in progress.
+      // If a majority was reachable but had no leader, report that an election was in progress.
       return gathered.have >= gathered.need && gathered.need > 0
         ? text.noLeaderYet({ place, ...gathered })
         : text['no-leader']({ place, ...gathered });

@@ -13,7 +13,7 @@ import { callName, checksText, effectOf, ticketOf, trailName } from '../../text/
 import type { FlowWords } from '../../text/flow-text.ts';
 import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/** Infers how a multi-step payment handles timeouts, from the calls that it is defined to make. */
+/** Infers how a multi-step payment handles timeouts from the calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
   // A scenario's custom `flow` for `pay` requests can do anything, so do not classify it.
   const { keys = {} } = scenario.services[operation.service]!;

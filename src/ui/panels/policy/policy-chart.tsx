@@ -1,6 +1,4 @@
-/**
- * Charts, per region, the share of unanswered requests and, below it, when each policy rule was active at each replica.
- */
+/** Charts each region's share of unanswered requests, and when each policy rule was active at each replica. */
 import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';

@@ -13,8 +13,8 @@ type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
 
 /**
- * Returns a function that labels a policy rule by the consistency levels it sets, or else by its name. For null it
- * gives the service's default levels, or '' if it has none.
+ * Returns a function that labels a policy rule by its consistency levels, or else its name. Null yields the service's
+ * default levels.
  */
 export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
   const { service, settings } = focusOf(state.scenario);
@@ -28,7 +28,6 @@ export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | n
   };
 }
 
-/** The distinct names of the enabled policy rules, in reverse order. */
 export const activeRuleNames = (state: Shown, name: (rule: Named) => string): string[] => [
   ...new Set(activeRules(focusOf(state.scenario).settings.policy).toReversed().map(name)),
 ];
@@ -52,7 +51,7 @@ export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: 
     return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
   });
 
-/** Counts total and unanswered finished requests to these replicas, per second of invocation since `from`. */
+/** Counts the finished requests to `replicas` (all and unanswered), grouped by the second they began, since `from`. */
 export function requestsBySecond(
   { scenario, slice: { operations } }: Shown,
   replicas: readonly number[],

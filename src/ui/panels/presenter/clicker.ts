@@ -1,7 +1,4 @@
-/**
- * Handles a presentation remote's keys wherever the focus is: next, back, blank screen, restart and exit. Some
- * remotes send arrow keys instead of PageUp and PageDown.
- */
+/** Handles a presentation remote's keys: next, back, blank screen, restart and exit. Some remotes send arrow keys. */
 import type { App } from '../../../store/state/app.ts';
 import { loadPresenterMessages } from '../../../i18n/catalogues.ts';
 import type { ShellContext } from '../../base/context.ts';
@@ -16,10 +13,7 @@ const BACK: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
 
 /** Text inputs, in which the presentation remote's keys are not intercepted. */
 const TYPES = 'input:not([type=radio], [type=checkbox]), textarea';
-/**
- * Controls that handle the arrow keys themselves when focused by keyboard. Elsewhere the arrows act as the presentation
- * remote.
- */
+/** Controls that keep the arrow keys when focused by keyboard. Elsewhere, arrows step the presentation. */
 const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex], [role=button]';
 
 function setBlanked(app: App, blank: boolean): void {
@@ -32,12 +26,12 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { openingStep, lock, language } = store.getState();
   actions.startAgain();
   const { again } = await loadPresenterMessages(language);
-  // Offer Undo only in an unlocked run outside the guided intro; elsewhere a restart discards nothing.
+  // Offer Undo only in an unlocked run outside the guided intro, where a restart can discard the user's work.
   const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }
 
-/** Scrolls the open panel or glossary entry, and closes it at the end. Returns false if none is open. */
+/** Scrolls the open panel or glossary entry, closing it once fully scrolled. Returns false if none is open. */
 function scrollOpenDialog(
   { app: { store, actions }, screen }: PresenterShell,
   direction: 1 | -1,
@@ -56,7 +50,6 @@ function scrollOpenDialog(
   return true;
 }
 
-/** Listens for the remote's keys until the returned function is called. */
 export function listenToClicker(shell: PresenterShell, leave: () => void): () => void {
   const { app, screen } = shell;
   const { store } = app;
@@ -94,7 +87,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   const onPress = (): void => {
     if (isBlank()) setBlanked(app, false);
   };
-  // Capture phase, to run before the page's own shortcuts, some of which use the same keys.
+  // Use the capture phase to run before the global shortcuts, which share some keys.
   addEventListener('keydown', onKeyDown, true);
   addEventListener('pointerdown', onPress, true);
   return () => {

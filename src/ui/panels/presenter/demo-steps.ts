@@ -1,7 +1,4 @@
-/**
- * The order of the demo steps in presenter view: a payment and a partition under each mode, a repair, the guided intro,
- * then the case studies.
- */
+/** Presenter view's demo order: a payment and a partition in each mode, a repair, the guided intro, then case studies. */
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { Mode } from '../../../engine/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
@@ -72,7 +69,7 @@ export function remainingDemoSteps(
     return [{ kind: 'pay', client, amount }];
   });
   const broken: readonly DemoStep[] = anyBroken(slice) ? [{ kind: 'repair' }] : [];
-  // Switch to the other mode, except in a comparison, where both modes are already on screen.
+  // Add a step that switches between CP and AP, unless both are already shown side by side.
   const mode = MODES.find(
     (each) => (currentMode(state) === OPENING_SECOND_MODE) !== (each === OPENING_SECOND_MODE),
   );
@@ -115,7 +112,7 @@ export function demoStepText(
   }
 }
 
-/** Performs a demo step with the normal user actions. After a cut or repair it resumes playing to show the effect. */
+/** Performs a demo step through the normal user actions. Resumes playback after a cut or repair. */
 export function performDemoStep(
   shell: Pick<ShellContext, 'app' | 'screen' | 'system'>,
   step: DemoStep,

@@ -1,7 +1,4 @@
-/**
- * Presenter view: light theme, screen wake lock and remote control. It ends on its exit button, browser Back, leaving
- * full screen, or Escape if full screen was refused.
- */
+/** Presenter view: light theme, screen wake lock and control by a presentation remote. */
 import * as back from '../../base/back.ts';
 import type { ShellContext } from '../../base/context.ts';
 import { listenToClicker } from './clicker.ts';
@@ -57,7 +54,7 @@ export function startPresenterView(
   page.setAttribute('data-room', '');
   screen.setState({ room: true });
   app.store.setState({ led: true });
-  // If the guided intro has reached its closing screen, restart it; otherwise continue from the current state.
+  // If the guided intro has ended, restart it for the audience.
   if (app.store.getState().openingStep === 'end') app.actions.startOpening();
   const unwatch = screen.subscribe(({ room }) => {
     if (room) return;

@@ -1,6 +1,6 @@
 /**
- * Single-key navigation in presenter view: steps through the guided intro, then through the run's events. When none
- * remain, one key press announces the next demo step and another performs it.
+ * Presenter view's Next key: steps through the guided intro, then the run's events. After that, one press announces the
+ * next demo step and another performs it.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/fault-status.ts';
@@ -23,13 +23,12 @@ interface PresenterState {
   readonly offered: boolean;
   /** The demo steps already performed, so that a step that had no effect is not offered again. */
   readonly shown: readonly string[];
-  /** Median write latency under the previous mode, without a partition. Null if no comparison was started. */
+  /** Median write latency under the previous mode, to compare with the current one. `voted` is true for CP. */
   readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
 }
 
 const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
 
-/** A module-level store, since there is only one presenter view. */
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 
 const nameOf = (step: DemoStep, { run }: State): string =>
@@ -47,14 +46,13 @@ export function nextDemoStep(
   return steps.find((step) => !shown.includes(nameOf(step, state))) ?? steps.at(-1)!;
 }
 
-/** The write latency under CP and under AP, if both are known and the run has had no partition. */
+/** The median write latencies under CP and AP. Null unless both are known. */
 export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
   const now = state.slice.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
   // The caption compares only CP with AP, so skip the tunable mode.
   if (isTuned(currentMode(state))) return null;
-  // Right after a mode change the latency is still the previous mode's, so treat an identical value as not measured
-  // yet.
+  // A latency equal to the previous mode's means that the new mode has not been measured yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -79,7 +77,7 @@ function showNext(shell: PresenterShell): void {
   performDemoStep({ ...shell, system: presenterStore.getState().system }, step);
 }
 
-/** True if background clients send requests forever, so that stepping to the next reply is pointless. */
+/** True if background clients send requests forever, so that the run's events never run out. */
 const isEndless = ({ scenario }: State): boolean =>
   scenario.clients.some(({ workload }) => workload !== undefined);
 
@@ -90,8 +88,7 @@ export function goOn(shell: PresenterShell): void {
     presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
   if (state.openingStep !== null) {
     if (state.asked !== 'doors') actions.proceed();
-    // At the end of the guided intro, the first key press only announces the next demo step, keeping the last screen
-    // visible; the second performs it.
+    // On the intro's closing screen, the first press announces the next demo step and the second performs it.
     else if (isAnnounced) showNext(shell);
     else presenterStore.setState({ offered: true });
     return;
@@ -100,9 +97,9 @@ export function goOn(shell: PresenterShell): void {
     actions.leaveMoment();
     return;
   }
-  // If a demo is playing, advance it instead of starting another step.
+  // If a scripted demo is playing, skip to its next step and do nothing else.
   if (hurry(shell.app)) return;
-  // Perform a step only after its announcement is visible; on a slow connection the text may still be loading.
+  // Perform a demo step only once its announcement, which is lazy-loaded, is on screen.
   if (isAnnounced) {
     showNext(shell);
     return;
@@ -124,7 +121,6 @@ export function goBack({ app: { store, actions } }: PresenterShell): void {
   actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
 }
 
-/** Keeps the presenter state in sync with the run. Returns the unsubscribe function. */
 export function watchRun({ app: { store, actions }, screen }: PresenterShell): () => void {
   presenterStore.setState(INITIAL_STATE);
   return store.subscribe((now, before) => {
@@ -136,7 +132,7 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // Fewer interventions mean an undo or a restart, so offer all demo steps again, unless a scripted demo caused it.
+    // After the user's undo or restart (fewer interventions), offer all demo steps again.
     const isShown = screen.getState().showing?.over === false;
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       presenterStore.setState({ shown: [] });

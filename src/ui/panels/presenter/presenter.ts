@@ -7,7 +7,7 @@ export function enterPresenterView(shell: PresenterShell, entered?: () => void):
   const { actions, store } = shell.app;
   const { sound } = store.getState();
   actions.setSound(true);
-  // Must be requested during a user gesture. Some browsers refuse it in frames; presenter view works regardless.
+  // Request full screen now, during the user gesture. Presenter view works even if it is refused.
   document.documentElement.requestFullscreen?.().catch(() => undefined);
   import('./present.ts').then(({ startPresenterView }) => {
     startPresenterView(shell, sound);
@@ -19,10 +19,7 @@ const scrolls = (element: Element): boolean =>
   element.scrollHeight > element.clientHeight &&
   (element === document.documentElement || /auto|scroll/.test(getComputedStyle(element).overflowY));
 
-/**
- * True if the target or an ancestor scrolls. With no focused element, starts from `.stage`, which scrolls on small
- * screens.
- */
+/** True if `target` or an ancestor can scroll. With nothing focused, starts from `.stage`. */
 function isScrollable(target: EventTarget | null): boolean {
   const from = target instanceof Element && target !== document.body ? target : null;
   for (let at = from ?? document.querySelector('.stage'); at; at = at.parentElement) {
@@ -32,8 +29,8 @@ function isScrollable(target: EventTarget | null): boolean {
 }
 
 /**
- * Enters presenter view on PageDown, so that a remote alone can start it. The key is ignored on the timeline, in
- * scrollable content and when embedded, where it has other uses. Returns the unsubscribe function.
+ * Enters presenter view on PageDown, so that a remote can start it, except where that key has another use. Returns an
+ * unsubscribe function.
  */
 export function enterPresenterOnPageDown(shell: PresenterShell): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -7,7 +7,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => ENTITIES[letter]!);
 
-/** A full-width iframe. It is tall because below 900 px of width the app stacks the map and the text. */
+/** A full-width iframe. It is tall because, below 900 px wide, the app stacks the map above the text. */
 export function embedCode(url: string, title: string): string {
   return (
     `<iframe src="${escaped(url)}" title="${escaped(title)}" loading="lazy"` +

@@ -4,21 +4,18 @@ import { useEffect, useState } from 'react';
 export interface PageAddress {
   /** The page's URL without query and fragment. */
   readonly url: string;
-  /**
-   * `network`: the server's LAN address replaces the one in the address bar. `loopback` and `file`: the URL opens
-   * only on this device. Null: no caveat applies.
-   */
+  /** Who can open `url`: devices on the LAN (`network`), or only this one (`loopback`, `file`). Null if unrestricted. */
   readonly reach: 'network' | 'loopback' | 'file' | null;
 }
 
-/** Loopback host names, as `URL` normalises them. On another device they point to that device. */
+/** Matches loopback host names, as `URL` normalises them. Other devices cannot open such URLs. */
 const LOOPBACK = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|\[::ffff:7f..:.+\])$/;
-/** Timeout in milliseconds. The server is local, so a slower reply will not come at all. */
+/** Timeout for asking the local server for its LAN address. */
 const ANSWER_MS = 3000;
 
 const shownUrl = (): string => location.href.replace(/[?#].*$/s, '');
 
-/** Fetches the LAN URL from `network.json`, which only `cap-local` and `npm start` serve (build/network-file.ts). */
+/** Fetches the LAN URL from `network.json`, which only the app's own server provides (build/network-file.ts). */
 async function networkUrl(page: string): Promise<string | null> {
   // The development server does not serve `network.json`.
   if (!import.meta.env.PROD) return null;
@@ -35,7 +32,7 @@ async function networkUrl(page: string): Promise<string | null> {
 /** Finds the shareable address. Never rejects. Not cached, because the computer may change networks. */
 export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
   const { protocol, hostname } = new URL(url);
-  // Android opens a downloaded file at a `content:` address.
+  // Treat any non-HTTP scheme as a file: Android opens downloads at a `content:` address.
   if (!protocol.startsWith('http')) return { url, reach: 'file' };
   if (!LOOPBACK.test(hostname)) return { url, reach: null };
   const network = await networkUrl(url);

@@ -9,7 +9,6 @@ export function ReproduceSection(props: {
 }) {
   const { says: text, fragment } = props;
   const at = useApp((state) => state.slice.time);
-  // The command is not translated.
   const command = `npm run --silent simulate -- ${fragment} --until ${exactSeconds(at)}s`;
   return (
     <details className="panel-row share-fold">

@@ -45,7 +45,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // A link that opens the run at an earlier time than the one on screen should autoplay.
+        // Autoplay by default if the link starts before the time on screen.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

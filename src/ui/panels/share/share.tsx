@@ -26,8 +26,7 @@ export function SharePanel() {
 
 function Share({ says: text }: { readonly says: ShareMessages }) {
   const actions = useActions();
-  // `slice` (the run summary) is selected so that this re-renders when the trace hash arrives, shortly after the
-  // playhead stops.
+  // Select `slice` too, to re-render when the run's trace hash arrives just after playback stops.
   const {
     title: known,
     lock,
@@ -46,8 +45,7 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
     playing: false,
     lock,
     language: false,
-    // By default, include the run's other branches in the link only during a comparison; otherwise they just make the
-    // QR code denser.
+    // Include other branches by default only during a comparison, since they make the QR code denser.
     branches: comparing,
   });
   const { fragment, leftOut } = actions.link(chosen);

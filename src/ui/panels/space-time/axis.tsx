@@ -11,7 +11,6 @@ const FINE = 10_000;
 /** An idle period compressed by more than this factor gets a zigzag break mark. */
 const MUCH = 3;
 
-/** The playhead's label, shown when the playhead is before the diagram's end. */
 interface PlayheadTag {
   /** `x` is the playhead's position; `from` and `wide` are its label's left edge and width. */
   readonly x: number;

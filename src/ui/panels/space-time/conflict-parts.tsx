@@ -1,6 +1,6 @@
 /**
- * Marks two conflicting operations with rings and a connector to the text below. The connector runs outside the
- * time axis, so that it is not mistaken for a message crossing a partition.
+ * Rings two conflicting operations and connects them to the text below. The connector avoids the plot, where it would
+ * look like a message.
  */
 import { crossingOf, slantPath } from '../../../render/space-time.ts';
 import { textWidth } from '../../../render/text-width.ts';

@@ -1,7 +1,4 @@
-/**
- * The conflicting operations in the diagram, and the undelivered message behind each conflict, as found by the
- * checker.
- */
+/** Finds the diagram's conflicting operations, and the undelivered message that caused each conflict. */
 import type { FoundViolation, Micros, OperationRecord } from '../../../engine/index.ts';
 import type { Diagram } from '../../../store/jobs/diagram-store.ts';
 import { BEFORE_LINE } from '../../../render/space-time.ts';
@@ -22,10 +19,7 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /**
-   * When the missed write could first have been sent: its completion, or the time of the violation's cause if that is
-   * earlier.
-   */
+  /** When the missed write could first have been sent: the earlier of its completion and the violation's cause. */
   readonly at: Micros;
 }
 
@@ -59,7 +53,7 @@ function undeliveredOf(
   const { kind, flight = null, replica: to, at = time } = cause;
   const from = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
-  // No lost message to draw: it only arrived late (`lag`), or it was never sent for a reason other than a cut.
+  // Draw nothing if the message was merely late (`lag`), or if none was sent and no cut prevented it.
   if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
   if (from === undefined || to === undefined || !write) return null;
   return { flight, from, to, at: Math.min(write.finishedAt, at) };

@@ -1,6 +1,6 @@
 /**
- * The space-time diagram's SVG: clients on the outer rows, replicas between them, time to the right, messages as
- * slanted lines. Hidden from screen readers, which use the slider and the table.
+ * The space-time diagram: a row per client and replica, time to the right, messages as slanted lines. Screen readers
+ * get a slider and a table instead.
  */
 import { memo, useMemo } from 'react';
 import type { MessageClass } from '../../../engine/index.ts';
@@ -80,10 +80,7 @@ export function DiagramSvg(
   );
 }
 
-/**
- * An x position half a plot width left of the plot. Shapes that began before the visible window start there, so
- * that scrolling shows no gap.
- */
+/** An x well left of the plot, where shapes that began earlier start, so that scrolling reveals no gap. */
 const offscreenLeft = ({ left, right }: TimeScale): number => left - (right - left) / 2;
 
 /** Draws each partition as a hatched band between the rows that it separates. */

@@ -13,7 +13,7 @@ export function operationForms(
   const balance = balanceInReply(record);
   const amount =
     record.op.f !== 'read' ? rupees(amountAsked(record)) : balance === null ? '' : rupees(balance);
-  // A pending operation's heading already includes the amount.
+  // Append the amount, unless the operation is pending, when `head` already includes it.
   const long = record.outcome === null || amount === '' ? head : `${head} ${amount}`;
   return [long, amount, head].filter((form) => form !== '');
 }

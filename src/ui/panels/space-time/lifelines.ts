@@ -1,6 +1,6 @@
 /**
- * Orders the diagram's lifelines. Connected replicas are adjacent, so that a partition is a band between lines.
- * Clients go outside, on the side of their replica.
+ * Orders the diagram's lifelines: connected replicas together, so that a partition is a band between lines, and clients
+ * outermost.
  */
 import type { Intervention, Micros, Scenario } from '../../../engine/index.ts';
 import { groupsOf, mainService } from '../../../worker/shared/groups.ts';
@@ -8,7 +8,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { slotsOf } from '../../text/slots.ts';
 
 interface Lifeline {
-  /** The lifeline's endpoint: a replica's index (slot), or -(c + 1) for client c. */
+  /** Whose lifeline this is: a replica's index, or -(c + 1) for the client with index c. */
   readonly end: number;
   readonly kind: 'person' | 'copy';
 }
@@ -34,7 +34,7 @@ export interface LifelineLayout {
   readonly absences: readonly Absence[];
 }
 
-/** An interval with unchanged partition sides. `sideOf` maps host -> side. */
+/** An interval during which the partition does not change. `sideOf` maps each host to its side. */
 interface Sides extends LifelineSpan {
   readonly sideOf: ReadonlyMap<string, number>;
 }
@@ -78,8 +78,7 @@ export function lifelinesOf(
   const { service, settings } = focusOf(scenario);
   const { hosts } = settings;
   const slots = slotsOf(scenario, service);
-  // Sort replicas by their side in the first partition, then in the next, so that a later partition does not
-  // reorder the earlier sides.
+  // Sort replicas by their side in the first partition, breaking ties by later partitions.
   const replicas = hosts
     .map((host, own) => ({
       host,
@@ -111,9 +110,7 @@ export function lifelinesOf(
   return { lines, partings, absences: absencesOf(hosts, slots, ordered, from, until) };
 }
 
-/**
- * Merges adjacent intervals, which arise when a cut elsewhere splits an interval without affecting these two replicas.
- */
+/** Merges adjacent intervals, which an unrelated cut may have split. */
 function joined(spans: readonly LifelineSpan[]): LifelineSpan[] {
   const found: LifelineSpan[] = [];
   for (const { from, to } of spans) {

@@ -123,7 +123,7 @@ export function layoutDiagram(
   };
 }
 
-/** Returns the y of the first partition on the path of a message dropped at `at`, or null if none is drawn. */
+/** The y of the first partition that a dropped message would cross, or null if none is drawn. */
 export function cutBetween(
   { lines, partings }: LifelineLayout,
   { rows }: DiagramRows,
@@ -143,7 +143,7 @@ export function cutBetween(
 export interface DiagramMark {
   readonly chosen: DiagramSelection;
   readonly at: number;
-  /** Returns the item's description. A function, so that the text is not built for all of the hundreds of items. */
+  /** Builds the item's description on demand, since a diagram has hundreds of items. */
   readonly say: () => string;
 }
 
@@ -168,10 +168,7 @@ export function operationResultText(context: DiagramTextContext, record: Operati
   return `${operationName(context, record)}: ${[head, tail].filter(Boolean).join(', ')}`;
 }
 
-/**
- * Returns all the diagram's items (operations, messages and replica events) in time order, for keyboard navigation
- * and the table view.
- */
+/** All operations, messages and replica events in time order, for keyboard navigation and the table view. */
 export function diagramMarks(
   context: DiagramTextContext,
   diagram: Diagram,
@@ -199,10 +196,7 @@ export function diagramMarks(
 
 export const markText = ({ at, say }: DiagramMark): string => `${fineMoment(at)}: ${say()}`;
 
-/**
- * Returns the diagram item nearest to a point, or null if none is within `reach` pixels. Ties go to replica
- * events, then operations, then messages.
- */
+/** The diagram item nearest to (x, y) within `reach` pixels, or null. Ties go to replica events, then operations. */
 export function markAt(
   picture: DiagramLayout,
   x: number,

@@ -99,8 +99,7 @@ class PayloadDescriber {
     const { says: text, words, places } = this.tongue;
     const record = this.operations.get(id);
     if (!record || reply.outcome === 'unknown') return text.says.replyUnknown(this.ends);
-    // Use the outcome in this reply message, not in the operation's record: the client may have timed out before
-    // the reply arrived.
+    // Describe the reply's own outcome, since the client may have timed out before it arrived.
     const answered: OperationRecord = { ...record, ...reply };
     const { head, tail } = ticketText(words, answered, places.hostAt(this.message.from) ?? '');
     const details = [head, tail].filter((part) => part !== '').join(', ');

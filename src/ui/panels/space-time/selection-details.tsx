@@ -41,7 +41,7 @@ export function SelectedMarkDetails({
   const lead = useRef<HTMLParagraphElement>(null);
   const details = diagram?.details ?? null;
   const key = diagram?.sight.chosen ? selectionKey(diagram.sight.chosen) : null;
-  // Remember the selection at the time the panel opened, so that only later selections scroll the details into view.
+  // Remember the initial selection, so that only later ones scroll the details into view.
   const [initialSelection] = useState(() => props.weave.store.getState().chosen);
   const before = useRef(initialSelection && selectionKey(initialSelection));
   // On small screens the details are below the diagram, so scroll to them when an item is selected.

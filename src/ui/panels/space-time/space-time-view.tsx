@@ -181,7 +181,7 @@ function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
   );
 }
 
-/** Explains why the diagram is not moving although it is set to scroll with playback. */
+/** A hint that says why the diagram is standing still although it is set to follow playback. */
 function IdleHint(props: ControlProps & DiagramProps) {
   const { until } = props.woven.sight;
   const follows = useStore(props.weave.store, ({ end }) => end === null);

@@ -10,7 +10,7 @@ export interface DiagramTextContext extends Feed {
   readonly says: SpaceTimeMessages;
 }
 
-/** Returns an endpoint's display name. `end` is a replica's index (slot), or -(c + 1) for client c. */
+/** The display name for `end`: a replica's index, or -(c + 1) for the client with index c. */
 export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
   if (end >= 0) return places.nameOf(places.hostAt(end));
   return personName(words, scenario.clients[-1 - end]?.id ?? '');
@@ -22,7 +22,7 @@ export function shortEndName(context: DiagramTextContext, end: number): string {
   const { words, scenario, places } = context;
   const host = places.hostAt(end);
   const site = scenario.hosts.find(({ id }) => id === host)?.site ?? '';
-  // If a site has several replicas, each keeps its own full name.
+  // Abbreviate only a replica that is named after its site; replicas that share a site keep their full names.
   return endName(context, end) === placeName(words, site)
     ? shortPlaceName(words, site)
     : endName(context, end);
@@ -33,10 +33,7 @@ export type OperationsById = ReadonlyMap<number, OperationRecord>;
 export const byId = (operations: readonly OperationRecord[]): OperationsById =>
   new Map(operations.map((record) => [record.id, record]));
 
-/**
- * Names an operation, or the version that it wrote. Background operations, and those no longer in `operations`,
- * get a generic name.
- */
+/** Names the operation (or version) `id`. Background and unknown operations get a generic name. */
 export function operationNameById(
   context: DiagramTextContext,
   operations: OperationsById,
@@ -57,13 +54,11 @@ export function operationNamesByIds(
   return names.length === 0 ? context.says.says.nothing : list(names, context.words.and);
 }
 
-/** Props of a part that changes what the diagram shows. */
 export interface ControlProps {
   readonly tongue: DiagramTextContext;
   readonly weave: DiagramStore;
 }
 
-/** Props of a part that reads the diagram. */
 export interface DiagramProps {
   readonly tongue: DiagramTextContext;
   readonly woven: Diagram;

@@ -1,7 +1,4 @@
-/**
- * Pointer gestures on the diagram: a horizontal drag pans, a pinch or Ctrl+wheel zooms, a tap selects the nearest
- * item. Vertical scrolling is left to the panel.
- */
+/** Gestures on the diagram: a horizontal drag pans, a pinch or Ctrl+wheel zooms, and a tap selects. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
@@ -17,7 +14,7 @@ export interface Gestures {
 const TAP_TOLERANCE = 6;
 /** Zoom per pixel of wheel movement, as an exponent of two. */
 const WHEEL = 1 / 200;
-/** Zoom changes accumulate up to this factor before being reported, because each report rebuilds the diagram. */
+/** Minimum zoom factor to report. Smaller changes accumulate, since each report rebuilds the diagram. */
 const MIN_ZOOM_STEP = 1.15;
 
 interface Finger {

@@ -29,7 +29,7 @@ import { useGestures } from './use-gestures.ts';
 import { zoomDiagramWindow } from './zoom.ts';
 import { useMeasured, widthAndFontSize } from '../../base/use-measured.ts';
 
-/** Fault kinds drawn as strips at the top, because they belong to no row or gap between rows. */
+/** Fault kinds drawn as strips at the top of the diagram, since they belong to no single row. */
 const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
 
 /** Hit radius around a diagram item in pixels, by pointer type. */
@@ -132,14 +132,12 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
       diagramStore.set(
         zoomDiagramWindow(diagramStore.store.getState(), by, shownUntil(app.store.getState())),
       ),
-    /** Pans the diagram `by` pixels to the right. */
     onDrag: (by: number): void => {
       if (!picture) return;
       const { scale, woven: diagram } = picture;
       const { sight } = diagram;
       const { end }: DiagramStoreState = diagramStore.store.getState();
-      // Several drag events may arrive before the diagram is rebuilt, so start from the end time last requested,
-      // not the one displayed.
+      // Pan from the last requested end time, as several drag events may arrive before the diagram updates.
       const ahead = end === null ? 0 : end - sight.until;
       const perPixel = sight.span / (scale.right - scale.left);
       const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(sight.until + ahead);

@@ -20,9 +20,8 @@ function momentOf(details: MarkDetails): number {
 }
 
 /**
- * Returns the time window after zooming by the factor `by` (above 1 zooms in). The zoom is anchored at the
- * selected item, else at the centre, or at the latest time if the diagram scrolls with playback. `last` is the
- * latest time that may be shown.
+ * The time window after zooming by `by` (above 1 zooms in), ending no later than `last`. Anchored at the selection,
+ * else the centre, or the end while following playback.
  */
 export function zoomDiagramWindow(
   state: DiagramStoreState,

@@ -1,7 +1,4 @@
-/**
- * Panel that switches mode from the current time on, even during a partition. The switch is an intervention; the
- * mode selector, in contrast, replays the run from the start.
- */
+/** Panel that switches mode mid-run, as an intervention. The mode selector instead replays from the start. */
 import type { Mode } from '../../../engine/index.ts';
 import { fitsPolicy, serialLevelIn } from '../../../engine/internal.ts';
 import { MODES } from '../../../engine/index.ts';

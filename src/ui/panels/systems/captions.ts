@@ -5,7 +5,7 @@ import type { State } from '../../../store/state/state.ts';
 
 type Steps = Try['steps'];
 
-/** Index of the demo step in `done` whose caption should show now. `shown` is the current caption's index, or -1. */
+/** Index of the performed demo step (in `done`) to caption now. `shown` is the current index, or -1. */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);
   return next >= 0 && hasHadEffect(done.slice(0, next + 1), state)

@@ -20,10 +20,7 @@ import { MapLand, MapPatterns } from '../../map/map-land.tsx';
 import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
 
-/**
- * The thumbnail map is laid out at twice its displayed size, because the layout's margins are meant for a whole
- * phone screen.
- */
+/** Lay the thumbnail out at twice its displayed size, since the map's margins are meant for a full screen. */
 const SIZE = { width: 320, height: 360 };
 /** Gap on each side of a cut, in per mille of the cable's length. */
 const GAP = 90;
@@ -91,10 +88,7 @@ interface Board {
 
 const HIGH = 42;
 
-/**
- * The value shown in a case study's thumbnail before it animates. A payment coordinator shows its count of unfinished
- * payments, initially 0.
- */
+/** The value that a case study's thumbnail starts with. For a payment service, 0 unfinished payments. */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);
   return isFlow ? 0 : (settings.initial[key] ?? null);
@@ -168,7 +162,7 @@ function useSight(place: RefObject<Element | null>): Sight {
   return sight;
 }
 
-/** Animates a case study's thumbnail only while it is on screen (`seen`), and keeps the last frame otherwise. */
+/** Animates a case study's thumbnail while `seen` is true, and keeps the last frame otherwise. */
 function usePreview(system: SystemRecord, seen: boolean): Previewed | null {
   const still = useApp((state) => state.reducedMotion);
   const [now, setNow] = useState<Previewed | null>(null);

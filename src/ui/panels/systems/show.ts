@@ -1,7 +1,4 @@
-/**
- * "Show me": plays a scripted demo on a fresh run, using the normal user actions, and pauses at its closing text.
- * Undo or opening another run ends it early.
- */
+/** Plays a scripted demo on a fresh run through the normal user actions. Undo or opening another run ends it. */
 import { isSameRunPart, otherRun } from '../../../engine/internal.ts';
 import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
@@ -24,7 +21,7 @@ const showing = new WeakMap<App, Showing>();
 /** Simulated time from a scripted demo's last step until it pauses and shows its closing text. */
 const STAYS = 5_000_000;
 
-/** Skips to the demonstration's next step or its ending. Returns false if none is playing. */
+/** Skips to the playing demo's next step or its end. Returns false if none is playing. */
 export function hurry(app: App): boolean {
   const now = showing.get(app)?.hurry;
   now?.();
@@ -120,8 +117,7 @@ function play({ app, screen }: Led, one: Try): void {
     hurry() {
       if (!isThere || isSkipping) return;
       isSkipping = true;
-      // Skip ahead only after the queued actions have run; otherwise they would take effect at the time skipped
-      // to.
+      // Skip ahead only after the queued actions have run, or they would take effect at the later time.
       actions.afterActions(skip);
     },
   };
@@ -129,10 +125,7 @@ function play({ app, screen }: Led, one: Try): void {
   hear(store.getState(), store.getState());
 }
 
-/**
- * Dismisses Undo notices during a demo: its caption already describes each action, and a notice would cover the
- * payment's call list.
- */
+/** Dismisses Undo notices during a demo: they repeat its caption and would cover part of the map. */
 function dismissUndoNotice({ actions }: App, { notice }: State, before: State): void {
   if (notice !== before.notice && notice?.action === 'undo') actions.dismissNotice();
 }
@@ -154,8 +147,7 @@ function forgetLater({ app, screen }: Led): void {
 /** Restarts the scenario as an undoable step if the run was changed or played past `until`. Returns true if it did. */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Also restart a run that was played past the demo's end (`until`), or the "viewing the past" notice would show
-  // throughout the demo.
+  // Also restart if the run was played past the demo's end, or the "viewing the past" notice would show.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
@@ -168,14 +160,14 @@ function beginAnew({ store, actions }: App, until: number): boolean {
 
 const actionsOf = (steps: Try['steps']): Action[] => steps.flatMap(({ action }) => action ?? []);
 
-/** The first two clients that make requests in the demo. Their cards are the ones shown. */
+/** The first two clients that send requests in the demo, whose cards are shown. */
 function actorsOf({ steps }: Try): readonly [string, string] {
   const clients = actionsOf(steps).flatMap((one) => (one.kind === 'invoke' ? [one.client] : []));
   const [first = '', second = ''] = new Set(clients);
   return [first, second];
 }
 
-/** Sets a client's pay button to the amount and payee of the request that the demo makes for that client. */
+/** Sets a client's pay button to the amount and payee of the demo's request. */
 function offerAgain({ app, screen }: Led, action: Action): void {
   if (action.kind !== 'invoke' || action.act.kind !== 'change') return;
   const { client } = action;

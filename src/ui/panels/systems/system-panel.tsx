@@ -21,7 +21,10 @@ interface Props {
   readonly says: GalleryMessages;
 }
 
-/** The name of the choice that the system starts in. A strategy's mode would mislead: asynchronous replication runs on Raft. */
+/**
+ * Names a case study's initial strategy or mode. The mode alone can mislead: asynchronous replication is simulated on
+ * Raft.
+ */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;
   const { mode } = mainService(scenario);
@@ -56,7 +59,7 @@ export function SystemPanel() {
       </ol>
     </>
   );
-  // On a small screen the map has no card for the demos, so they come first here.
+  // On a small screen the map has no demo controls, so list the demos first in this panel.
   const areDemosFirst = matchMedia(BREAKPOINTS.compact).matches;
   return (
     <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
@@ -127,10 +130,7 @@ function TryRow({ says, one }: Props & { readonly one: Try }) {
   );
 }
 
-/**
- * A table of common claims about the case study (text keys `said.N`), each beside the simulation's result
- * (`measured.N`).
- */
+/** A table of common claims about the case study (`said.N` texts) beside the simulated results (`measured.N`). */
 function OftenSaid({ says }: Props) {
   const keys = Object.keys(useShell().system?.text ?? {}).filter((key) => key.startsWith('said.'));
   if (keys.length === 0) return null;

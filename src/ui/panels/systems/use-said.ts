@@ -9,10 +9,7 @@ import { filled, useReadings, useSystemText } from '../../base/system.ts';
 export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
 
-/**
- * The closing text that summarises the current run, or the scripted demo `tried` if given. Null until its metrics
- * are measured.
- */
+/** The closing summary of the demo `tried`, or else of the current run. Null until its metrics are measured. */
 export function useEnding(tried?: Try, wanted = true): string | null {
   const { system } = useShell();
   const values = useReadings(

@@ -71,7 +71,7 @@ function Tree({
               }
             />
           ))
-          // Draw the current branch last, over the branches that fork from it.
+          // Reverse the order so that the current branch is drawn last, on top.
           .toReversed()}
       </svg>
       {rows.map(({ end, row, onScreen, number }) => (

@@ -10,7 +10,7 @@ import { useTimelineText } from '../../text/time-kit.ts';
 import { branchDisplayName } from '../../text/time-phrases.ts';
 import { LinkButton, QuietButton } from '../../base/buttons.tsx';
 
-/** Operations listed per category at first, and how many are added by each click on "more". */
+/** Operations listed per category: `MOST` at first, plus `MORE` for each click on "more". */
 const MOST = 6;
 const MORE = 50;
 
@@ -84,7 +84,7 @@ function ComparisonResult({
   );
 }
 
-/** Says which of the two runs still has diverged replicas. Such a run may yet lose more writes than are listed. */
+/** Which of the two compared runs still has diverged replicas, and so may yet lose more writes. */
 function divergedIn({ here, there }: Comparison): 'here' | 'there' | 'both' | null {
   if (here.apart) return there.apart ? 'both' : 'here';
   return there.apart ? 'there' : null;

@@ -24,8 +24,7 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
 }
 
 /**
- * Matches requests that the two runs make at different times: each is paired with the nearest identical one in the
- * other run. Drops pairs with equal outcomes.
+ * Pairs each request found in only one run with the other run's nearest identical one. Drops pairs with equal outcomes.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
   const left = operations.filter(({ here }) => here === null);

@@ -1,7 +1,4 @@
-/**
- * Lists the user's interventions, with buttons to move each in time. A move replays the run and compares it with
- * the previous branch.
- */
+/** Lists the user's interventions, with buttons that move each in time and compare the result. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Intervention, Micros, Run } from '../../../engine/index.ts';
@@ -14,13 +11,10 @@ import { useTimelineText } from '../../text/time-kit.ts';
 import { interventionPhrase } from '../../text/time-phrases.ts';
 
 const BY: Micros = 200_000;
-/** Only the newest interventions are listed. An older one appears once later ones are undone. */
+/** Maximum number of interventions listed, keeping the newest. */
 const MOST = 8;
 
-/**
- * Returns the interventions that `run` lost by forking: those in the newest branch that shares its start and has ones
- * that `run` lacks.
- */
+/** The interventions that `run` dropped when it forked, taken from the newest related branch that has any. */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {
     const { there } = runDifference(run, left);

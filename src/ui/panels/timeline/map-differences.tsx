@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** How far the playhead may advance before the comparison with the other branch is recomputed. */
+/** While paused, a branch comparison is shown only if it was computed this close to the playhead. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({
@@ -33,8 +33,7 @@ function OtherNumbers({
   const [scenario, comparison, isCurrent] = useApp(
     useShallow((state) => {
       const comparison = state.timelineResults?.comparison ?? null;
-      // When paused, hide a comparison that was computed for a different time. During playback keep it, as the
-      // next one is on its way.
+      // While paused, hide a comparison computed for another time. During playback it is about to be refreshed.
       const isCurrent =
         comparison !== null &&
         (state.playing || Math.abs(state.playhead - comparison.time) <= NEAR);

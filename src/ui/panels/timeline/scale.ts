@@ -1,7 +1,4 @@
-/**
- * Maps simulated time to positions on the timeline. Long idle periods can be collapsed, so that 0.1 s payments a minute
- * apart stay visible.
- */
+/** Maps simulated time to timeline positions. Idle periods can be collapsed, so that brief requests stay visible. */
 import type { Micros } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
 import { timeScale } from '../../../render/space-time.ts';
@@ -9,10 +6,7 @@ import type { AxisStretch } from '../../../render/space-time.ts';
 
 const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
 
-/**
- * Dragging the playhead stops at this fraction of the timeline's span. Beyond it, the span would grow during the
- * drag.
- */
+/** The playhead can be dragged only to this fraction of the timeline; any further and the timeline would rescale. */
 export const FARTHEST = 0.95;
 
 /** Number of columns into which the timeline groups events: about as many as the eye can tell apart. */
@@ -22,7 +16,6 @@ export interface Scale {
   readonly span: Micros;
   /** Maps a time to a position, in percent of the timeline's width. */
   readonly x: (at: Micros) => number;
-  /** Maps a position, in percent of the timeline's width, to a time. */
   readonly time: (x: number) => Micros;
   readonly ticks: readonly { readonly x: number; readonly time: Micros }[];
   readonly folds: readonly { readonly x1: number; readonly x2: number }[];
@@ -30,7 +23,7 @@ export interface Scale {
   readonly edges: readonly Micros[];
 }
 
-/** Returns the shortest round span that leaves room after `frontier`, the latest time shown so far. */
+/** The shortest round timeline length that leaves room after `frontier`, the furthest time played. */
 export const timelineSpan = (frontier: Micros): Micros =>
   SPANS.find((span) => frontier <= span * FARTHEST) ?? Math.max(frontier, SPANS.at(-1)!);
 
@@ -46,7 +39,7 @@ export function evenScale(span: Micros): Scale {
   return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
 }
 
-/** Time shown at full scale before an intervention, and after it to include the reply. */
+/** Time left uncollapsed on the timeline before an intervention, and after it so as to include the reply. */
 const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
 /** An idle period is drawn no wider than this duration. */
 const QUIET: Micros = 600_000;

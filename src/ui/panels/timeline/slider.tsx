@@ -1,7 +1,4 @@
-/**
- * The timeline slider, operated by pointer or keyboard. Seeking never changes the run. The thumb is moved outside
- * React; React sees the playhead only five times a second.
- */
+/** The timeline slider. Its thumb is moved outside React, which sees the playhead only five times a second. */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -17,7 +14,6 @@ const COARSE: Micros = 1_000_000;
 /** A touch that moves fewer pixels than this counts as a tap. */
 const TAP = 8;
 
-/** Returns the time that a key seeks to, or undefined if the slider does not handle the key. */
 function seekTarget(key: string, at: Micros, frontier: Micros): Micros | undefined {
   const known: Readonly<Record<string, Micros>> = {
     ArrowLeft: at - FINE,
@@ -36,8 +32,8 @@ function seekTarget(key: string, at: Micros, frontier: Micros): Micros | undefin
 const STEP = 200;
 
 /**
- * Keeps the slider's thumb, and the elements below the timeline, at the playhead. If `glides`, the position is set
- * periodically and CSS interpolates, because setting it on every frame would cost a fifth of the frame time.
+ * Keeps the slider's thumb at the playhead. With `glides`, CSS interpolates between periodic updates, as per-frame ones
+ * cost 20% of a frame.
  */
 function useThumb(
   line: RefObject<HTMLElement | null>,
@@ -77,10 +73,7 @@ export function TimeSlider({
   readonly says: TimeMessages;
   readonly scale: Scale;
   readonly className: string;
-  /**
-   * If given, a tap calls this instead of seeking, and only dragging seeks. For a timeline too thin to tap
-   * accurately.
-   */
+  /** If set, a tap calls this and only dragging seeks. For timelines too thin to tap accurately. */
   readonly onTap?: () => void;
   readonly children?: ReactNode;
 }) {

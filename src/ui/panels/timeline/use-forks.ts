@@ -1,7 +1,4 @@
-/**
- * Shows a notice when an intervention at an earlier time creates a branch, listing the later interventions that the new
- * branch lacks.
- */
+/** Shows a notice when intervening in the past creates a branch, listing the later interventions left behind. */
 import { useEffect } from 'react';
 import type { Intervention, Micros } from '../../../engine/index.ts';
 import { runDifference, divergenceTime } from '../../../store/run/branch-tree.ts';
@@ -12,11 +9,10 @@ import type { TimelineTextContext } from '../../text/time-phrases.ts';
 
 interface Fork {
   readonly at: Micros;
-  /** The previous branch's later interventions, which the new branch lacks. */
   readonly missing: readonly Intervention[];
 }
 
-/** Returns the fork that an intervention caused between the two states, or null if there is none. */
+/** The branch that an intervention created between the states `before` and `now`, or null. */
 function forkIn(now: State, before: State): Fork | null {
   const left = now.branches.at(-1);
   if (!left || now.branches.length <= before.branches.length) return null;
@@ -38,7 +34,7 @@ export function useForks(context: TimelineTextContext): void {
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });
         const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
-        // Deferred so that the fork notice replaces the intervention's own, less important notice.
+        // Defer the fork notice, so that it replaces the intervention's own notice.
         queueMicrotask(() => app.store.setState({ notice }));
       }),
     [app, screen, context],

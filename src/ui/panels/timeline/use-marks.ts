@@ -6,7 +6,7 @@ import type { Scale } from './scale.ts';
 
 type Counts = TimelineCounts['counts'];
 
-/** Returns event counts per timeline column, only up to the latest time shown so far. */
+/** Event counts per timeline column, up to the furthest time played. */
 export function useMarks({ edges }: Scale): Counts | null {
   useMarking(edges);
   return useApp((state) => countsBy(state, edges));

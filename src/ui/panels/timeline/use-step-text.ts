@@ -3,10 +3,7 @@ import { useApp } from '../../base/context.ts';
 import { steppedText } from '../../text/time-phrases.ts';
 import type { TimelineTextContext } from '../../text/time-phrases.ts';
 
-/**
- * Describes the event that the user just stepped to, or says that none was found. Null if the playhead did not get
- * here by stepping.
- */
+/** Describes the event that the user just stepped to, or says none was found. Null if the user did not step. */
 export function useStepText(context: TimelineTextContext): string | null {
   const [playhead, stepped, run, scenario] = useApp(
     useShallow((state) => [

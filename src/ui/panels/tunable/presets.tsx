@@ -5,7 +5,6 @@ import type { Tuner } from './use-tunable.ts';
 import { useTunableWords } from './words.ts';
 import '../../base/panel/inside.css';
 
-/** One button per quorum preset, each with a description of its guarantees. */
 export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
   const id = useId();

@@ -67,7 +67,7 @@ export function QuorumReplicaTiles({ copies }: { readonly copies: readonly Quoru
   );
 }
 
-/** Stepper for the replication factor N. If N is below the host count, each key has its own replica set. */
+/** Number input for the replication factor N. */
 export function ReplicationFactorControl({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
   const { agreement, key } = tuner.tunable;

@@ -44,7 +44,7 @@ export function Stepper(props: {
           onChange={({ target }) => {
             setTyped(target.value);
             if (target.value !== '') to(Number(target.value));
-            // Only one digit is valid, so select it and let the next keystroke replace it.
+            // When `max` has one digit, select the text so that the next keystroke replaces it.
             if (max < 10) target.select();
           }}
           onFocus={({ target }) => target.select()}

@@ -19,8 +19,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   if (sharedAtHome === 0) return text.misses({ write, read });
   if (standIns) return text.standInsMiss({ write, read });
   if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
-  // Say "at least" for the quorums' overlap unless it is the whole smaller quorum (`all`), in which case it cannot be
-  // larger.
+  // Say that quorums share "at least" `shared` replicas, unless that is already the maximum possible (`all`).
   const all = Math.min(agreement.write.need, agreement.read.need);
   const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
   return text.shares({ write, read, shared, extent });
@@ -29,7 +28,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** Names a partition side, or a subset of its hosts if they differ in their ability to read and write. */
+/** Names a partition side, or just the hosts in `part` if the side's hosts differ in what they can do. */
 function sideName(
   words: Messages,
   text: TunableMessages,
@@ -56,10 +55,7 @@ function othersOf({ sides }: CutAbility): SideAbility | undefined {
   return long.length === 1 ? long[0] : undefined;
 }
 
-/**
- * Describes which sides can still read and write during a named partition. Sides with the same abilities share a
- * clause.
- */
+/** Describes which sides can still read and write during the partition `cut`. */
 export function cutText(
   words: Messages,
   text: TunableMessages,

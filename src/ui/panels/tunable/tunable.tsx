@@ -1,7 +1,4 @@
-/**
- * The quorum settings panel of the Tunable mode: N, R and W, their consequences, and the mode's other settings. A
- * change replays the same interventions up to the current time.
- */
+/** Tunable mode's settings panel: N, R, W and their consequences. A change replays the run. */
 import { hasPolicy, isSerial } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { hasLevels } from '../../../store/run/main-service.ts';
@@ -85,10 +82,7 @@ function OtherModeNote({ tuner: { tunable } }: { readonly tuner: Tuner }) {
   return <p className="tunable-other">{text.notOn({ rule: words.rules[tunable.mode].term })}</p>;
 }
 
-/**
- * Links to a run showing that overlapping quorums are not linearizable. It is a real link, so bookmarks, new tabs
- * and Back work. A plain click plays it from just before the payment, with a hint.
- */
+/** Links to a run showing that overlapping quorums do not guarantee linearizability. */
 function CounterexampleLink({ shares }: { readonly shares: boolean }) {
   const text = useTunableWords();
   const actions = useActions();

@@ -12,7 +12,7 @@ import type { EvidenceContext } from '../../text/evidence.ts';
 import { amountAsked, balanceInReply } from '../../text/phone-text.ts';
 import '../../proof/good-run.css';
 
-/** Number of operations listed: enough to show how each follows from the previous one. */
+/** Number of operations listed as a sample of a linearizable run's order. */
 const LISTED = 8;
 
 export function GoodRun({ says: { good: text } }: { readonly says: ProofMessages }) {

@@ -66,7 +66,7 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
       state.slice.lostWrites,
     ]),
   );
-  // Operations are deliberately not a dependency: those in a violation have finished by the time it is found.
+  // `operations` is not a dependency: those in a violation are already finished, so they never change.
   const data = useMemo(
     (): WhyPanelData => ({
       all: evidenceContext(words, scenario, app.store.getState().slice.operations),
@@ -77,8 +77,7 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     }),
     [words, scenario, app, strings, run, violations, lostWrites],
   );
-  // Identify the chosen violation by its index in the history, not by object, because another run may load while
-  // the panel is open.
+  // Store the chosen violation's history index rather than the object, which a reloaded run would replace.
   const [chosen, setChosen] = useState(() => leadingViolation(app.store.getState().slice)?.at);
   const lead = useRef<HTMLParagraphElement>(null);
   const shown = violations.find(({ at }) => at === chosen) ?? violations[0];
@@ -165,7 +164,7 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/** Assigns roles to a proof's operations: the first two conflict, and the rest wrote the value that both read. */
+/** Labels a proof's operations: the first two as conflicting, the rest as the origin of the value they read. */
 function rolesOf(
   strings: ProofMessages,
   { operations, must }: RunProof,
@@ -217,7 +216,7 @@ function LostWrites({
   );
 }
 
-/** Says who loses money through a lost update, judging only by the simulated wallet. */
+/** Says who loses money when `writer`'s update is lost. */
 function whoLostText(
   strings: ProofMessages,
   evidence: EvidenceContext,

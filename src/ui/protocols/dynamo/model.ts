@@ -36,7 +36,7 @@ function dynamoRuns(
   };
 }
 
-/** The features simulated when Dynamo uses Paxos: there is no read repair, and ballots set the timestamps. */
+/** The features that the simulator models for Dynamo with Paxos: no read repair, and ballots as timestamps. */
 function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
   const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;

@@ -1,7 +1,6 @@
 /**
- * Aligns all Raft logs over one range of indices. A cell is missing past its log's end, committed up to its log's
- * commit index, and conflicting if replicas hold different terms at that index (entries with equal index and term
- * are identical, Raft §5.3).
+ * Lays all replicas' Raft logs out by index. A cell is conflicting if replicas hold different terms at its index (Raft
+ * §5.3).
  */
 import type { RaftInspection, InspectedEntry } from '../../../engine/index.ts';
 
@@ -18,7 +17,7 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }
 
-/** Returns the lowest log index that is still displayed for every replica. */
+/** The lowest log index that every replica's inspection data includes. */
 export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));
 }

@@ -23,7 +23,7 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
   const inside = raftOf(shown);
   const logs = seen.inspection.replicas.map((replica) => raftOf(replica.inside));
   const last = lastColumn(logs);
-  // Offset from the end of the log, so that the window follows new entries until the user pages back.
+  // How many entries the user has paged back from the end of the log. At 0 the view follows new entries.
   const [back, setBack] = useState(0);
   const first = Math.min(firstColumn(logs), last);
   const to = Math.max(Math.min(last, first + COLUMNS - 1), last - back);

@@ -13,7 +13,7 @@ export function TendermintParts({ seen, inside: shown }: PartsProps) {
   const text = blocks.inspector;
   const inRound = (held: TendermintInspection['locked']): string =>
     held ? text.inRound({ hash: shortHash(held.block.id), round: held.round }) : text.none;
-  // Lists a replica's votes in one step. An equivocating (Byzantine) replica can have several.
+  // Lists a replica's votes in one Tendermint step. A Byzantine replica may have cast several.
   const votesOf = (replica: number, step: string): string =>
     inside.votes
       .flatMap(({ by, kind, value }) => (by === replica && kind === step ? shortHash(value) : []))

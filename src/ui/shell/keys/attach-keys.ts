@@ -6,13 +6,13 @@ import { runShortcut } from '../../base/commands.ts';
 import type { Screen } from '../../base/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 
-/** True once the first run is shown. Before that, a key would act on a placeholder run that is about to be replaced. */
+/** True once a run is shown. Before that, a key would act on a placeholder that is about to be replaced. */
 const hasRun = ({ slice, replaying }: State): boolean =>
   slice.traceHash !== '' && replaying === null;
 
 /**
- * Attaches the keyboard listeners and returns a function that detaches them. `early` holds keys pressed during
- * loading; these and later keys are queued until the first run is shown.
+ * Attaches the keyboard listeners; returns a function that detaches them. Keys, including `early` ones, are queued
+ * until a run is shown.
  */
 export function attachKeys(
   app: App,
@@ -36,7 +36,7 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // A control focused by keyboard handles Enter and Space itself; one focused by a pointer does not.
+    // True if a matching control was focused by keyboard, and so should handle Enter and Space itself.
     const own = (kinds: string): boolean => !pointed.is(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };
@@ -57,7 +57,7 @@ export function attachKeys(
   };
 }
 
-/** Elements in which single-key shortcuts are off. Modeless panels are exempt, since the page stays usable. */
+/** Elements in which single-key shortcuts are disabled. Modeless panels leave them enabled. */
 const NO_SHORTCUTS = 'input:not([type=radio]), select, textarea, dialog:not([data-modeless])';
 
 function shortcutsActive(app: App, target: Element | null): boolean {
@@ -65,7 +65,6 @@ function shortcutsActive(app: App, target: Element | null): boolean {
   return singleKeys && !target?.closest(NO_SHORTCUTS);
 }
 
-/** Runs the shortcut for a key. Returns true if the key was handled. */
 function handleKey(
   app: App,
   screen: StoreApi<Screen>,

@@ -1,24 +1,16 @@
-/**
- * Tracks controls focused by a pointer. The browser leaves focus on a clicked button, so a later Space would click
- * it again and pay twice.
- */
+/** Tracks controls focused by a pointer, so that a later Space does not click one again and pay twice. */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
 export interface PointerFocus {
-  /** True if `target` is in a control that got focus from a pointer, not the keyboard. */
   readonly is: (target: Element | null) => boolean;
   readonly stop: () => void;
 }
 
-/**
- * Tracks pointer presses in `root`. A pressed control keeps focus, for Tab and screen readers, but `data-pointed`
- * hides its focus ring, even after a panel returns focus to it.
- */
+/** Marks pointer-pressed controls in `root` with `data-pointed`, which hides the focus ring but keeps the focus. */
 export function watchPointerFocus(root: Document): PointerFocus {
-  // All controls clicked since focus last moved by keyboard. A set, because closing a panel refocuses the control that
-  // opened it.
+  // Every control clicked since the keyboard last moved focus, as closing a panel may refocus an earlier one.
   const pointed = new Set<Element>();
   const forget = (): void => {
     for (const control of pointed) control.removeAttribute('data-pointed');

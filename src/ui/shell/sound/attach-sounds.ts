@@ -1,7 +1,4 @@
-/**
- * Plays sound effects: a snip when a link is cut (with vibration if supported), a thud on a partition, and a chime on
- * repair.
- */
+/** Plays sound effects for a cut link (with vibration if supported), a partition and a repair. */
 import type { App } from '../../../store/state/app.ts';
 import type { Sound } from './sound.ts';
 
@@ -10,7 +7,6 @@ const play = (sound: Sound): void => {
   import('./sound.ts').then((here) => here.play(sound)).catch(() => undefined);
 };
 
-/** Plays sounds on store changes. Returns a function that unsubscribes. */
 export function attachSounds(app: App): () => void {
   return app.store.subscribe((now, before) => {
     if (!now.sound || now.slice === before.slice || now.rewinding) return;

@@ -75,7 +75,6 @@ export type AcceptorRequest = MessageOf<
   'paxos-prepare' | 'paxos-read' | 'paxos-propose' | 'paxos-commit'
 >;
 
-/** Handles a proposer's request and returns the answer. */
 export function acceptorReply(step: DynamoStep, request: AcceptorRequest): PaxosMessage {
   switch (request.kind) {
     case 'paxos-prepare':

@@ -1,7 +1,4 @@
-/**
- * How long a Paxos proposer waits after losing to a higher ballot. The wait is random, or two proposers could pre-empt
- * each other forever.
- */
+/** Paxos backoff after losing to a higher ballot. It is random, or two proposers could pre-empt each other forever. */
 import type { Micros } from '../../../model.ts';
 import { NOT_HEARD } from '../round-trips.ts';
 import type { DynamoStep } from '../types.ts';
@@ -11,7 +8,7 @@ const SHORTEST_ROUND: Micros = 2000;
 /** Maximum number of Paxos rounds that the winning proposer needs to finish. */
 const ROUNDS = 4;
 
-/** The time that one round takes: the measured round trip to the farthest acceptor of the nearest majority. */
+/** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */
 function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micros {
   const measured = acceptors
     .map((acceptor) => (acceptor === state.self ? 0 : state.ways[acceptor]!.roundTrip))

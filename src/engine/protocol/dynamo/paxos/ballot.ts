@@ -7,7 +7,6 @@ export type Ballot = readonly [number: number, proposer: ReplicaId];
 /** Lower than any ballot that a proposer uses. */
 export const NO_BALLOT: Ballot = [0, -1];
 
-/** Negative if `a` is lower than `b`, 0 if they are equal, positive if `a` is higher. */
 export const compareBallots = (a: Ballot, b: Ballot): number => a[0] - b[0] || a[1] - b[1];
 
 export const isHigher = (a: Ballot, b: Ballot): boolean => compareBallots(a, b) > 0;

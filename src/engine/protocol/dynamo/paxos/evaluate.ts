@@ -1,4 +1,3 @@
-/** Computes the contents of a Paxos proposal from a client's request and the key's current version. */
 import { clientOf } from '../../../model.ts';
 import type { OperationId, Request } from '../../../model.ts';
 import { changedVersion, newVersion } from '../new-version.ts';
@@ -7,7 +6,6 @@ import { ballotTime } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
 import type { Proposal, ClientResult } from './types.ts';
 
-/** The reply recorded for operation `id` in `results`; null if there is none. */
 export function decidedReply(
   results: readonly ClientResult[],
   id: OperationId,
@@ -15,10 +13,7 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/**
- * True if the same client has since made a later write. Only each client's latest result is kept, so the outcome of
- * `id` is then unknown.
- */
+/** True if the client of operation `id` has since made a later write, whose result replaced that of `id`. */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 
@@ -68,7 +63,6 @@ function evaluateWrite(
 function written(version: DynamoVersion): Evaluated {
   const { id: _, data, ...content } = version.value;
   const { seen } = version;
-  // A delete has no data to return.
   if (data === null) return { version, reply: { outcome: 'ok' } };
   return { version, reply: { outcome: 'ok', data, ...content, ...(seen && { seen }) } };
 }

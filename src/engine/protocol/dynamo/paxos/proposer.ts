@@ -40,7 +40,7 @@ const headerOf = ({ request, ballot }: Proposer) => ({
   ballot,
 });
 
-/** Starts a client's operation, or refuses it before anything is sent. */
+/** Starts Paxos for a client request, or refuses the request before sending anything. */
 export function startOperation(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { id, op } = request;
@@ -67,10 +67,7 @@ export function startOperation(step: DynamoStep, request: Request): void {
   prepare(step, { request, acceptors, quorum, ballot: NO_BALLOT, losses: 0, round, answered: [] });
 }
 
-/**
- * Starts a Paxos round. If this replica is an acceptor, it handles its own request last, so that all disks sync in
- * parallel.
- */
+/** Starts a Paxos round. This replica's own acceptor goes last, so that its disk sync does not delay the others. */
 function ask(
   step: DynamoStep,
   proposer: Proposer,
@@ -103,10 +100,7 @@ function prepare(step: DynamoStep, before: Proposer): void {
   ask(step, proposer, { name: 'prepare', promises: [] }, { kind: 'paxos-prepare', ...header });
 }
 
-/**
- * Called once a majority has promised. The highest proposal that any of them accepted may have been chosen, so it is
- * completed first.
- */
+/** Handles a majority of promises. The highest accepted proposal may have been chosen, so it is completed first. */
 function onPromised(
   step: DynamoStep,
   proposer: Proposer,
@@ -136,8 +130,7 @@ function onPromised(
     step.out.note({ kind: 'paxos-recognised', ...header });
     return commit(step, proposer, latest);
   }
-  // If some acceptors missed the last commit, resend it with the read: the next proposal replaces it, so a majority
-  // must have stored it first.
+  // If some acceptors missed the last commit, resend it: a majority must store it before a new proposal replaces it.
   read(step, proposer, latest, commits.length < promises.length ? latest : null);
 }
 
@@ -207,10 +200,7 @@ function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal)
   trackDelivery(step, proposal.version, owners);
 }
 
-/**
- * Called once a majority has stored the committed version. If it belonged to another operation, this operation restarts
- * with a new ballot.
- */
+/** Called once a majority has stored a commit. If it was another operation's, this one starts a new ballot. */
 function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal): void {
   const reply = decidedReply(results, proposer.request.id);
   if (reply) respond(step, proposer, reply);
@@ -226,10 +216,7 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
   out.respond(operation, { ...reply, answeredBy: proposer.answered });
 }
 
-/**
- * Handles an acceptor's rejection. A single one aborts a prepare round; a propose round aborts only once a majority can
- * no longer accept.
- */
+/** Handles a rejection. One aborts a prepare round; a propose round aborts once a majority is impossible. */
 function onReject(
   step: DynamoStep,
   proposer: Proposer,

@@ -1,4 +1,3 @@
-/** The types of Paxos: proposals, messages, journal records and state. */
 import type { Key, OperationId, ReplicaId, Reply, Request, VersionId } from '../../../model.ts';
 import type { Requirement } from '../levels.ts';
 import type { DynamoVersion } from '../types.ts';
@@ -18,7 +17,6 @@ export interface Proposal {
   readonly results: readonly ClientResult[];
 }
 
-/** A proposal that changes the key. */
 export interface WritingProposal extends Proposal {
   readonly version: DynamoVersion;
 }
@@ -49,10 +47,7 @@ export type PaxosMessage = Header &
       }
     /** Refuses a Prepare or a Propose, because the higher ballot `promised` has been promised. */
     | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
-    /**
-     * `missed` is the latest committed proposal, included if some acceptors may lack it. The receiver applies it before
-     * reading.
-     */
+    /** `missed` is the latest commit, if some acceptors may lack it. The receiver applies it before reading. */
     | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
@@ -105,7 +100,6 @@ export interface Proposer {
   readonly acceptors: readonly ReplicaId[];
   readonly quorum: Requirement;
   readonly ballot: Ballot;
-  /** How many times this proposer has lost to a higher ballot. */
   readonly losses: number;
   readonly round: PaxosRound;
   /** The acceptors that have answered yes in this round. */

@@ -1,4 +1,3 @@
-/** Metadata of Paxos messages: their class, their size and the versions that they carry. */
 import type { MessageClass } from '../../../model.ts';
 import type { DynamoVersion } from '../types.ts';
 import type { PaxosMessage, Proposal } from './types.ts';

@@ -1,5 +1,4 @@
 export const text = {
-  // The case study's name, demo captions and closing sentences.
   name: 'Blockchains and a bank',
   about:
     'One partition, three ledgers: a longest chain takes payments back, Byzantine votes stop, and Raft serves the majority.',
@@ -53,7 +52,6 @@ export const text = {
   'measured.3':
     'If machines may lie, it takes more than two thirds: 5 of 7 here. The last try shows what one liar does to a majority.',
 
-  // Labels of the choices, sliders and metrics.
   choices: 'How do replicas agree?',
   'choice.chain': 'Longest chain',
   'choice.chain.gloss': 'Anyone adds a block',
@@ -97,6 +95,5 @@ export const text = {
   'reading.diverged': 'Replicas failed to converge (1 is yes)',
   'reading.payment-p50': 'Payment p50',
 
-  // Labels on the map.
   'cut.one-rack': 'One of Delhi’s racks',
 };

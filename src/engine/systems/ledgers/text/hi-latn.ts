@@ -1,5 +1,4 @@
 export const text = {
-  // The case study's name, demo captions and closing sentences.
   name: 'Blockchains aur ek bank',
   about:
     'Ek partition, teen ledgers: longest chain payments palat deti hai, Byzantine voting ruk jaati hai, aur Raft majority ko jawab deta hai.',
@@ -62,7 +61,6 @@ export const text = {
   'measured.3':
     'Agar machines jhooth bol sakti hain, toh do-tihai se zyada chahiye: yahan 7 mein se 5. Aakhri demo dikhata hai ki ek jhootha replica majority ka kya karta hai.',
 
-  // Labels of the choices, sliders and metrics.
   choices: 'Replicas faisla kaise karte hain?',
   'choice.chain': 'Longest chain',
   'choice.chain.gloss': 'Koi bhi block jode',
@@ -106,6 +104,5 @@ export const text = {
   'reading.diverged': 'Replicas converge nahi hue (1 yaani haan)',
   'reading.payment-p50': 'Payment p50',
 
-  // Labels on the map.
   'cut.one-rack': 'Delhi ka ek rack',
 };

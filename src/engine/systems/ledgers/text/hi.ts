@@ -1,5 +1,4 @@
 export const text = {
-  // The case study's name, demo captions and closing sentences.
   name: 'ब्लॉकचेन और एक बैंक',
   about:
     'एक partition, तीन ledger: longest chain पेमेंट पलट देती है, Byzantine वोटिंग रुक जाती है, और Raft majority को जवाब देता है।',
@@ -49,7 +48,6 @@ export const text = {
   'measured.3':
     'अगर मशीनें झूठ बोल सकती हैं, तो दो-तिहाई से ज़्यादा चाहिए: यहाँ 7 में से 5। आख़िरी डेमो दिखाता है कि एक झूठा replica majority का क्या करता है।',
 
-  // Labels of the choices, sliders and metrics.
   choices: 'Replica फ़ैसला कैसे करते हैं?',
   'choice.chain': 'Longest chain',
   'choice.chain.gloss': 'कोई भी block जोड़े',
@@ -93,6 +91,5 @@ export const text = {
   'reading.diverged': 'Replica converge नहीं हुए (1 यानी हाँ)',
   'reading.payment-p50': 'पेमेंट p50',
 
-  // Labels on the map.
   'cut.one-rack': 'दिल्ली का एक रैक',
 };
