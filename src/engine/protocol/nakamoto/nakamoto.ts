@@ -21,7 +21,7 @@ import {
   HEADER_BYTES,
   MEMPOOL_FULL,
   REQUEST_BYTES,
-  admit,
+  addToMempool,
   bytesOfBlocks,
   requestIdsIn,
   walletsView,
@@ -215,7 +215,7 @@ function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage
   switch (message.kind) {
     case 'transaction': {
       const { request } = message;
-      if (!state.included.has(request.id)) admit(state.mempool, request);
+      if (!state.included.has(request.id)) addToMempool(state.mempool, request);
       return;
     }
     case 'blocks':
@@ -246,7 +246,7 @@ function invoke(state: NakamotoState, request: Request, out: Out<Types>): void {
     out.note({ kind: 'block-read', height: block.height, id });
     return answer(state, id, reply, out);
   }
-  if (!admit(state.mempool, request)) return answer(state, id, MEMPOOL_FULL, out);
+  if (!addToMempool(state.mempool, request)) return answer(state, id, MEMPOOL_FULL, out);
   // Bitcoin paper, step 1: "New transactions are broadcast to all nodes."
   broadcast(state, { kind: 'transaction', request }, out);
 }

@@ -32,7 +32,7 @@ export const MEMPOOL_MAX = 1000;
 export const MEMPOOL_FULL: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
 
 /** Adds a request to the mempool. Returns false if there was no room for it. */
-export function admit(mempool: Map<OperationId, Request>, request: Request): boolean {
+export function addToMempool(mempool: Map<OperationId, Request>, request: Request): boolean {
   if (mempool.size < MEMPOOL_MAX) mempool.set(request.id, request);
   return mempool.has(request.id);
 }

@@ -9,7 +9,7 @@ import {
   HEADER_BYTES,
   MEMPOOL_FULL,
   REQUEST_BYTES,
-  admit,
+  addToMempool,
   bytesOfBlocks,
   requestIdsIn,
   walletsView,
@@ -38,14 +38,14 @@ function sendToOthers(
 }
 
 function addToMempool(state: TendermintState, request: Request): void {
-  if (!state.replies.has(request.id)) admit(state.mempool, request);
+  if (!state.replies.has(request.id)) addToMempool(state.mempool, request);
 }
 
 /** Reads go into a block like writes, which makes them linearizable. */
 function invoke(state: TendermintState, request: Request, out: TendermintOut): void {
   const reply = state.replies.get(request.id);
   if (reply) return out.respond(request.id, reply);
-  if (!admit(state.mempool, request)) return out.respond(request.id, MEMPOOL_FULL);
+  if (!addToMempool(state.mempool, request)) return out.respond(request.id, MEMPOOL_FULL);
   state.asked.add(request.id);
   sendToOthers(state, { kind: 'transaction', request }, out);
 }

@@ -46,7 +46,7 @@ export const text = {
     'सिर्फ़ वही, जो stale हो सकता है। पेज {page-median} में आया, और दूसरे region का exact बैलेंस {exact-far-median} में। तेज़ 5G कटी केबल नहीं जोड़ता।',
   choices: 'पेमेंट कौन मंज़ूर करे?',
   'choice.home': 'Home region',
-  'choice.home.gloss': 'write CP, read local',
+  'choice.home.gloss': 'write CP में, read पास के replica से',
   'choice.everywhere': 'कोई भी edge',
   'choice.everywhere.gloss': 'AP',
   'view.wallets-mumbai.wallet': 'वॉलेट',
