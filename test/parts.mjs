@@ -64,7 +64,7 @@ export const everything = (prove) => ({
   checks: true,
   build: true,
   swarm: { skip: 0, runs: prove ? 10_000 : 100 },
-  vitest: {},
+  vitest: prove ? {} : { titles: '^(?!.*@prove)' },
   coverage: prove,
   browsers: {},
 });
