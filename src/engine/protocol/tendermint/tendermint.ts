@@ -37,7 +37,7 @@ function sendToOthers(
   for (const peer of state.config.replicas) if (peer !== state.self) out.send(peer, message);
 }
 
-function addToMempool(state: TendermintState, request: Request): void {
+function addIfUndecided(state: TendermintState, request: Request): void {
   if (!state.replies.has(request.id)) addToMempool(state.mempool, request);
 }
 
@@ -70,12 +70,12 @@ function deliver(
 ): void {
   const [now, before] = state.heard;
   if (!now.includes(from)) state.heard = [[...now, from], before];
-  if (message.kind === 'transaction') return addToMempool(state, message.request);
+  if (message.kind === 'transaction') return addIfUndecided(state, message.request);
   if (message.kind === 'commit') return catchUp(state, message.log, out);
   for (const signed of signedIn(message)) logMessage(state, signed);
   if (isByzantine(state)) answerVotes(state, from, signedIn(message), out);
   if (message.kind !== 'gossip') return;
-  for (const request of message.requests) addToMempool(state, request);
+  for (const request of message.requests) addIfUndecided(state, request);
   const log = state.decisions.slice(message.height).flatMap(({ proof }) => proof);
   if (log.length > 0 && !isByzantine(state)) out.send(from, { kind: 'commit', log });
 }
