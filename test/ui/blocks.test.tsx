@@ -123,7 +123,7 @@ it('a payment on a losing fork is shown as undone, and replaying under BFT clear
   act(() => actions.pay('divya', 300));
   isAt(65);
   expect(kabir()).toHaveTextContent('Paid');
-  await screen.findByRole('img', { name: /^Blocks/ }, SOON);
+  await screen.findByRole('img', { name: /^Blocks/ });
   expect([...document.querySelectorAll('.block:has(b)')].map((one) => one.textContent)).toEqual([
     'K',
     'D',

@@ -26,7 +26,8 @@ function walk(house: RenderedApp): readonly string[] {
     house.settle();
     // Lets a payment in flight finish instead of skipping it.
     if (before.openingStep === null && house.state().playing)
-      house.settleAfter(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
+      house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
+    house.settle();
     if (said.at(-1) !== caption()) said.push(caption());
     const large = document.querySelector('.room-price')?.textContent ?? null;
     expect(large).toBe(caption().startsWith('No partition. CP') ? caption() : null);

@@ -63,7 +63,10 @@ test('the explanation of a refusal before the first election cites the missing l
 });
 
 /** Runs a strict-quorum operation just after a cut. No peer is suspected yet, so it times out. */
-const timedOut = (act: typeof pay | typeof check, readTimeout: number) =>
+const timedOut = (
+  act: (at: number, client: string, amount: number) => Intervention,
+  readTimeout: number,
+) =>
   only(
     simulated(
       runOf({
@@ -89,7 +92,7 @@ test('the explanation says that a timed-out payment may have happened, but only 
   expect(explanationOf(EN, paid, 'nariman-point')).toBe(
     'No answer in 1.0\u00a0s. It may or may not have happened.',
   );
-  const checked = timedOut(check, ms(300));
+  const checked = timedOut((at, client) => check(at, client), ms(300));
   expect(checked).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
   expect(explanationOf(EN, checked, 'nariman-point')).toBe('No answer in 303\u00a0ms.');
 });
