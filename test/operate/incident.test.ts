@@ -212,6 +212,14 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) =
   });
 });
 
+test('cuts made a microsecond apart, as in a paused run, share the detection of their partition', () => {
+  const cuts = [...ISLAND, 'airoli'].map((fibre, i) => ({ ...cut([fibre]), at: at + i }));
+  const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
+  const { noticedAt } = events[ISLAND.length - 1]!;
+  expect(noticedAt).toBeGreaterThan(at);
+  expect(events.map((one) => one.noticedAt)).toEqual(cuts.map(() => noticedAt));
+});
+
 test('a violation unrelated to a fault does not count as detecting that fault', () => {
   const race = [pay(4 * SECOND, 'asha', 100), pay(4 * SECOND, 'ravi', 200)];
   const { alerts, events, kpis } = incidentOf(planted('ap', [cut(['airoli']), ...race], {}));

@@ -92,6 +92,9 @@ export interface Incident {
 
 const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
 
+/** Faults this close together are simultaneous: those made while a run is paused are a microsecond apart. */
+const INSTANT: Micros = 1000;
+
 function eventsOf(
   watch: Watch,
   measures: Measures,
@@ -106,8 +109,10 @@ function eventsOf(
     if (!beginsFault(what)) return { what, noticedAt: null };
     const later = all.filter(({ at }) => at > what.at);
     const repaired = later.find(repairsFault)?.at ?? Infinity;
-    const until = Math.min(later.find(beginsFault)?.at ?? Infinity, repaired + window);
-    return { what, noticedAt: firstSignOf(watch, measures, alerts, what, until) };
+    const next = later.find((one) => beginsFault(one) && one.at >= what.at + INSTANT);
+    const until = Math.min(next?.at ?? Infinity, repaired + window);
+    const { at } = all.find((one) => beginsFault(one) && one.at > what.at - INSTANT)!;
+    return { what, noticedAt: firstSignOf(watch, measures, alerts, { ...what, at }, until) };
   });
 }
 
