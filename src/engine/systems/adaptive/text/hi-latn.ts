@@ -33,7 +33,7 @@ export const text = {
   'try.oscillating.2':
     'Wajah hat-te hi woh QUORUM par laut aate hain, aur queues phir bhar jaati hain.',
   'end.peak':
-    'Peak par Mumbai ki availability policy ke saath {mumbai-at-peak} rahi, uske bina {quorum-at-peak}. Stale reads: {stale} aur {quorum-stale}.',
+    'Sirf Mumbai, sirf peak par: availability policy ke saath {mumbai-at-peak}, uske bina {quorum-at-peak}. Bewajah badlaav, jab QUORUM kaafi tha: {needless}.',
   'end.needless':
     'Bewajah badlaav: {needless}. Availability policy ke saath {answered}, uske bina {quorum-answered}. Stale reads: {stale} aur {quorum-stale}.',
   'end.blind':

@@ -29,7 +29,7 @@ export const text = {
   'try.oscillating.1': 'जवाबों में देर है, इसलिए replica level घटा देते हैं। इससे queue खाली हो जाती है।',
   'try.oscillating.2': 'वजह हटते ही वे QUORUM पर लौट आते हैं, और queue फिर भर जाती है।',
   'end.peak':
-    'Peak पर मुंबई की availability policy के साथ {mumbai-at-peak} रही, उसके बिना {quorum-at-peak}। Stale read: {stale} और {quorum-stale}।',
+    'सिर्फ़ मुंबई, सिर्फ़ peak पर: availability policy के साथ {mumbai-at-peak}, उसके बिना {quorum-at-peak}। बेवजह बदलाव, जब QUORUM काफ़ी था: {needless}।',
   'end.needless':
     'बेवजह बदलाव: {needless}। Availability policy के साथ {answered}, उसके बिना {quorum-answered}। Stale read: {stale} और {quorum-stale}।',
   'end.blind':

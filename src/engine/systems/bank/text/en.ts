@@ -17,7 +17,8 @@ export const text = {
   'try.split-brain': 'Split brain: cut the cables instead',
   'try.split-brain.see': 'Asha and Ravi share an account of ₹600.',
   'try.split-brain.1': 'Mumbai is still running, but to Hyderabad a partition looks like a crash.',
-  'try.split-brain.2': 'Two primaries. Each has paid ₹500 out of the same ₹600.',
+  'try.split-brain.2':
+    'Two primaries each paid ₹500 of ₹600. Mumbai’s writes since the fork will be discarded.',
   'try.split-brain.3': 'Repaired. Mumbai rolls back all that only it had confirmed.',
   'try.majority': 'A third site votes: the same partition',
   'try.majority.see': 'Under Raft, a leader needs two of the three sites.',

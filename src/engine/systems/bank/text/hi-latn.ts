@@ -17,7 +17,8 @@ export const text = {
   'try.split-brain.see': 'Asha aur Ravi ke joint account mein ₹600 hain.',
   'try.split-brain.1':
     'Mumbai chal raha hai, par Hyderabad ko partition bhi crash jaisa dikhta hai.',
-  'try.split-brain.2': 'Do primary. Dono ne usi ₹600 mein se ₹500 de diye.',
+  'try.split-brain.2':
+    'Do primary: dono ne ₹600 mein se ₹500 diye. Fork ke baad ke Mumbai ke writes mit jayenge.',
   'try.split-brain.3': 'Cable jud gaye. Jo sirf Mumbai ne confirm kiya tha, sab rollback hua.',
   'try.majority': 'Teesri site ka vote: wahi partition',
   'try.majority.see': 'Raft mein leader ko teen mein se do sites chahiye.',

@@ -16,7 +16,7 @@ export const text = {
   'try.split-brain': 'Split brain: इस बार केबल काटिए',
   'try.split-brain.see': 'आशा और रवि के साझा खाते में ₹600 हैं।',
   'try.split-brain.1': 'मुंबई चल रहा है, पर हैदराबाद को partition भी crash जैसा दिखता है।',
-  'try.split-brain.2': 'दो primary। दोनों ने उसी ₹600 में से ₹500 दे दिए।',
+  'try.split-brain.2': 'दो primary: दोनों ने ₹600 में से ₹500 दिए। Fork के बाद के मुंबई के write मिट जाएँगे।',
   'try.split-brain.3': 'केबल जुड़ गए। जो सिर्फ़ मुंबई ने कन्फ़र्म किया था, सब rollback हुआ।',
   'try.majority': 'तीसरी साइट का वोट: वही partition',
   'try.majority.see': 'Raft में leader को तीन में से दो साइट चाहिए।',

@@ -70,7 +70,7 @@ export const text = {
   'reading.cached-now': 'Pages and likes',
   'reading.cached-now.gloss':
     'Their availability in Ahmedabad in the last 2 s. The edge answers both by itself.',
-  'reading.wrong': 'Broken guarantees',
+  'reading.wrong': 'Too stale or lost',
   'reading.wrong.gloss':
     'Balances that were older than stated, and confirmed payments that were lost.',
   'reading.too-old': 'Balances older than stated',

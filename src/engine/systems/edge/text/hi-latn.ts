@@ -74,7 +74,7 @@ export const text = {
   'reading.cached-now': 'Page aur like',
   'reading.cached-now.gloss':
     'Pichhle 2 s mein Ahmedabad mein inki availability. Dono ka jawab edge khud deta hai.',
-  'reading.wrong': 'Tooti guarantee',
+  'reading.wrong': 'Bahut stale ya lost',
   'reading.wrong.gloss':
     'Woh balance jo bataye gaye se purane nikle, aur woh confirmed payments jo kho gaye.',
   'reading.too-old': 'Bataye gaye se purane balance',

@@ -68,7 +68,7 @@ export const text = {
   'reading.cached-now': 'पेज और लाइक',
   'reading.cached-now.gloss':
     'पिछले 2 s में अहमदाबाद में इनकी availability। दोनों का जवाब edge ख़ुद देता है।',
-  'reading.wrong': 'टूटी गारंटी',
+  'reading.wrong': 'बहुत stale या lost',
   'reading.wrong.gloss': 'वे बैलेंस जो बताए गए से पुराने थे, और वे पक्के पेमेंट जो खो गए।',
   'reading.too-old': 'बताए गए से पुराने बैलेंस',
   'reading.lost': 'खोए हुए पेमेंट',

@@ -30,7 +30,8 @@ export const text = {
   'end.lost':
     '{lost|confirmed payment is|confirmed payments are} gone, and {unanswered|request was|requests were} not answered.',
   'end.unanswered': 'No payment was lost, but {unanswered|request was|requests were} not answered.',
-  'end.unnoticed': 'No payment was lost, and nobody was refused. The longest wait: {slowest}.',
+  'end.unnoticed':
+    'Nothing lost, nobody refused. Payment p50: {median-before} before the move, {median} now.',
   'said.1': '“Writing to both databases lowers the risk.”',
   'measured.1':
     'Without a fault the two agree, so dual writes pass every test. A second write that fails is lost without an error. Lost in this run: {lost}.',
@@ -59,9 +60,8 @@ export const text = {
     'Confirmed to a customer, and missing in the database that serves. Under dual writes: missing in the new one, so a cut-over would lose it.',
   'reading.unanswered': 'Not answered',
   'reading.outage': 'Longest outage',
-  'reading.median': 'Payment p50',
-  'reading.median.gloss':
-    'Of the last 3 s. A majority of three cities is slower than one building.',
+  'reading.median': 'Payment p50, last 3 s',
+  'reading.median.gloss': 'A majority of three cities is slower than one building.',
   'reading.median-before': 'Payment p50 before the move',
   'reading.only-old': 'Rupees debited only in the old database',
   'reading.lag': 'Replication lag',

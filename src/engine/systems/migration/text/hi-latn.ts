@@ -32,7 +32,8 @@ export const text = {
   'end.lost':
     '{lost|confirm payment kho gaya|confirm payments kho gaye}, aur {unanswered|request|requests} ka jawab nahi mila.',
   'end.unanswered': 'Koi payment nahi khoya, par {unanswered|request|requests} ka jawab nahi mila.',
-  'end.unnoticed': 'Na koi payment khoya, na kisi ko mana hua. Sabse lamba intezaar: {slowest}.',
+  'end.unnoticed':
+    'Na kuch khoya, na kisi ko mana hua. Payment p50 pehle {median-before} tha, ab {median} hai.',
   'said.1': '“Dono databases mein likhne se risk kam hota hai.”',
   'measured.1':
     'Agar koi kharabi na ho toh dono mel khaate hain, isliye dual writes har test paas kar lete hain. Doosra write fail ho toh bina error ke kho jaata hai. Is run mein khoye payments: {lost}.',
@@ -61,9 +62,8 @@ export const text = {
     'Customer ko confirm hue, par jawab dene wale database mein nahi hain. Dual writes mein: naye database mein nahi hain, isliye cut-over hota toh kho jaate.',
   'reading.unanswered': 'Jawab nahi mila',
   'reading.outage': 'Sabse lamba outage',
-  'reading.median': 'Payment p50',
-  'reading.median.gloss':
-    'Pichhle 3 s ka. Teen shehron ki majority ek building se dheemi hoti hai.',
+  'reading.median': 'Payment p50, pichhle 3 s',
+  'reading.median.gloss': 'Teen shehron ki majority ek building se dheemi hoti hai.',
   'reading.median-before': 'Migration se pehle payment p50',
   'reading.only-old': 'Rupaye jo sirf purane database mein kate',
   'reading.lag': 'Replication lag',

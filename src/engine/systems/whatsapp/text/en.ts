@@ -25,7 +25,7 @@ export const text = {
   'try.routes-stay.1': 'Mumbai takes Asha’s post by itself.',
   'try.routes-stay.2': 'Ravi is answered too, with a stale read: nothing new from other regions.',
   'end.missing':
-    'In all five regions, travellers missed their own post {missing|time|times}. It was late, not lost.',
+    'In all five regions, travellers missed their own post {missing|time|times}. The cause: replication lag.',
   'end.seen': 'Nobody missed their own post. Asha’s last read took {asha-latency}.',
   'end.refused':
     'Nobody missed their own post, but people on the move were refused {own-refused|time|times}.',

@@ -30,7 +30,7 @@ export const text = {
   'try.routes-stay.2':
     'Ravi ko bhi jawab milta hai, par stale read: doosre regions se kuch naya nahi aata.',
   'end.missing':
-    'Paanchon regions mein musafiron ko {missing} baar apni post nahi dikhi. Woh late thi, khoyi nahi.',
+    'Paanchon regions mein musafiron ko {missing} baar apni post nahi dikhi. Wajah: replication lag.',
   'end.seen': 'Kisi ki apni post gayab nahi hui. Asha ke aakhri read mein {asha-latency} lage.',
   'end.refused':
     'Kisi ki apni post gayab nahi hui, par safar karne walon ko {own-refused} baar mana hua.',

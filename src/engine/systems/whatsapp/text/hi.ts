@@ -24,7 +24,7 @@ export const text = {
   'try.routes-stay.see': 'Backbone बंद होता है, पर सब अपने region तक पहुँच सकते हैं।',
   'try.routes-stay.1': 'मुंबई अकेले ही आशा की पोस्ट ले लेता है।',
   'try.routes-stay.2': 'रवि को भी जवाब मिलता है, पर stale read: दूसरे region से कुछ नया नहीं आता।',
-  'end.missing': 'पाँचों region में मुसाफ़िरों को {missing} बार अपनी पोस्ट नहीं दिखी। वह देर से आई, खोई नहीं।',
+  'end.missing': 'पाँचों region में मुसाफ़िरों को {missing} बार अपनी पोस्ट नहीं दिखी। वजह: replication lag।',
   'end.seen': 'किसी की अपनी पोस्ट ग़ायब नहीं हुई। आशा के आख़िरी read में {asha-latency} लगे।',
   'end.refused': 'किसी की अपनी पोस्ट ग़ायब नहीं हुई, पर सफ़र करने वालों को {own-refused} बार मना हुआ।',
   'end.withdrawn':
