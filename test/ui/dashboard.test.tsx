@@ -153,6 +153,12 @@ test('after a partition heals, the dashboard restarts its availability count', a
   ]);
 });
 
+test('a low availability figure says that it counts the answered requests @prove', async () => {
+  const interventions: Intervention[] = [{ kind: 'crash', at: ms(2000), host: 'vashi' }];
+  await pausedAt(20_000, { mode: 'ap', interventions });
+  expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
+});
+
 test('the availability status reflects a crash at once, while the percentage covers the whole run', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',

@@ -176,6 +176,7 @@ test('the map draws a host’s request queue and labels it with the measured len
   const name = `Queue at Worli: ${at.simulation.queues[1]}`;
   const queue = await screen.findByRole('img', { name });
   expect(queue.querySelectorAll('.map-queue-box')).toHaveLength(8);
+  expect(queue).toHaveTextContent(`queue ${at.simulation.queues[1]}`);
 });
 
 describe('an overload', () => {

@@ -18,7 +18,7 @@ it('the map shows each city’s adaptive consistency level and its trigger, and 
   actions.look(later);
   page.settleAfter(({ slice }) => slice.time === later);
 
-  await screen.findByRole('img', { name: 'Mumbai: silent 3: LOCAL_QUORUM' });
+  await screen.findByRole('img', { name: 'Mumbai: 3 replicas silent: LOCAL_QUORUM' });
   await screen.findByRole('img', { name: 'Delhi: QUORUM' });
   await screen.findByRole('img', { name: /^Mumbai\. Changes by the policy: 3\./ });
   await screen.findByRole('img', {

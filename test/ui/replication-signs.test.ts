@@ -106,7 +106,7 @@ test('with a single voter, each partition side’s label says whether that side 
   const { chips } = mapModel(en, state, [], false);
   expect(chips.map(({ hosts, copies }) => [hosts.includes('mumbai'), copies])).toEqual(
     expect.arrayContaining([
-      [true, 'has the primary'],
+      [true, 'has a primary'],
       [false, 'has no primary'],
     ]),
   );

@@ -10,6 +10,7 @@ export const en = {
     glossSinceRepair: 'answered since repair',
     grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
     now: (p: { grade: string }) => `${p.grade} now`,
+    fewAnswered: 'answered, so unavailable',
     all: 'All clients',
     waiting: 'requests are waiting',
     noRequests: 'no requests yet',

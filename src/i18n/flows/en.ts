@@ -87,7 +87,6 @@ export const en = {
     keysBelowZero: (n: number, areWallets: boolean) =>
       `${areWallets ? plural(n, 'wallet', 'wallets') : count(n)} below zero`,
     lacks: (amount: string) => `${amount} missing`,
-    queue: (n: number) => `queue ${count(n)}`,
     refused: (n: number) => `${count(n)} refused`,
     notDebited: (amount: number) => `${rupees(amount)} not debited`,
     confirmed: 'Confirmed writes',

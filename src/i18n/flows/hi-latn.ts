@@ -86,7 +86,6 @@ export const hiLatn: FlowMessages = {
     belowZero: 'minus mein',
     keysBelowZero: (n, areWallets) => `${count(n)}${areWallets ? ' wallet' : ''} minus mein`,
     lacks: (amount) => `${amount} ki khabar nahi`,
-    queue: (n) => `queue ${count(n)}`,
     refused: (n) => `${count(n)} ko mana`,
     notDebited: (amount) => `${rupees(amount)} kate nahi`,
     confirmed: 'Confirmed writes',

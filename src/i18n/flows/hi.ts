@@ -86,7 +86,6 @@ export const hi: FlowMessages = {
     belowZero: 'माइनस में',
     keysBelowZero: (n, areWallets) => `${count(n)}${areWallets ? ' वॉलेट' : ''} माइनस में`,
     lacks: (amount) => `${amount} की ख़बर नहीं`,
-    queue: (n) => `queue ${count(n)}`,
     refused: (n) => `${count(n)} को मना`,
     notDebited: (amount) => `${rupees(amount)} कटे नहीं`,
     confirmed: 'कन्फ़र्म writes',

@@ -141,7 +141,7 @@ export const en = {
       splitBrain: 'SPLIT BRAIN',
       primaries: (p: { n: number }) => `${p.n} primaries at once`,
       follower: 'follower',
-      hasPrimary: 'has the primary',
+      hasPrimary: 'has a primary',
       noPrimary: 'has no primary',
       lag: (p: { seconds: string }) => `follower, lag ${p.seconds} s`,
       lagBrief: (p: { seconds: string }) => `lag ${p.seconds} s`,
@@ -189,6 +189,8 @@ export const en = {
     }) =>
       `${plural(p.clients, 'client', 'clients')} at ${p.place}. Last requests: ${p.answered} answered, ${p.refused} refused, ${p.unknown} timed out`,
     queue: (p: { place: string; length: number }) => `Queue at ${p.place}: ${p.length}`,
+    queueBrief: (p: { length: number }) => `queue ${p.length}`,
+    silent: (p: { n: number }) => `${p.n} ${p.n === 1 ? 'replica' : 'replicas'} silent`,
     differ: 'differ',
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
     /** Shown on the map instead of a train display board's value when its replica refuses reads. */

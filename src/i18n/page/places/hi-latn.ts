@@ -93,7 +93,7 @@ export const hiLatn: PlaceMessages = {
       splitBrain: 'SPLIT BRAIN',
       primaries: (p) => `ek saath ${p.n} primary`,
       follower: 'follower',
-      hasPrimary: 'primary yahin hai',
+      hasPrimary: 'yahan ek primary hai',
       noPrimary: 'iska primary nahi',
       lag: (p) => `follower, lag ${p.seconds} s`,
       lagBrief: (p) => `lag ${p.seconds} s`,
@@ -126,6 +126,8 @@ export const hiLatn: PlaceMessages = {
     clients: (p) =>
       `${p.place} par ${plural(p.clients, 'client')}. Pichhli requests: ${p.answered} ka jawab mila, ${p.refused} mana, ${p.unknown} time out`,
     queue: (p) => `${p.place} par queue: ${p.length}`,
+    queueBrief: (p) => `queue ${p.length}`,
+    silent: (p) => `${p.n} ${p.n === 1 ? 'replica' : 'replicas'} chup`,
     differ: 'alag',
     brief: (p) => p.items.join(' '),
     wait: 'Rukiye',

@@ -141,7 +141,7 @@ export const hi: PlaceMessages = {
       splitBrain: 'SPLIT BRAIN',
       primaries: (p) => `एक साथ ${p.n} primary`,
       follower: 'follower',
-      hasPrimary: 'primary यहीं है',
+      hasPrimary: 'यहाँ एक primary है',
       noPrimary: 'इसका primary नहीं',
       lag: (p) => `follower, lag ${p.seconds} s`,
       lagBrief: (p) => `lag ${p.seconds} s`,
@@ -174,6 +174,8 @@ export const hi: PlaceMessages = {
     clients: (p) =>
       `${p.place} पर ${p.clients} client। पिछली requests: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.unknown} timeout`,
     queue: (p) => `${p.place} पर queue: ${p.length}`,
+    queueBrief: (p) => `queue ${p.length}`,
+    silent: (p) => `${p.n} replica चुप`,
     differ: 'अलग',
     brief: (p) => p.items.join(' '),
     wait: 'रुकिए',

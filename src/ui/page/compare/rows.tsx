@@ -14,6 +14,7 @@ import {
   consistencyOf,
   hasClients,
   sideColour,
+  sumAvailability,
 } from '../../text/figures.ts';
 import { sideName } from '../../text/sides.ts';
 import type { Grade } from '../../text/figures.ts';
@@ -52,6 +53,7 @@ export function ComparisonRows(props: {
 function Group(props: {
   readonly term: string;
   readonly beside: ReactNode;
+  readonly note?: string | false;
   readonly children: ReactNode;
 }) {
   return (
@@ -60,6 +62,7 @@ function Group(props: {
         <b>{props.term}</b> {props.beside}
       </p>
       <dl>{props.children}</dl>
+      {props.note && <small className="lane-note">{props.note}</small>}
     </div>
   );
 }
@@ -153,8 +156,13 @@ function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly s
       />
     </>
   );
+  const note =
+    isRegister &&
+    grade === 'good' &&
+    metrics.lostWrites > 0 &&
+    consistency.lostUnseen({ answers: sumAvailability(metrics.byPlace).answered });
   return (
-    <Group term={consistency.term} beside={verdict}>
+    <Group term={consistency.term} beside={verdict} note={note}>
       {anomalies.map((kind, index) => (
         <Bar
           key={kind}

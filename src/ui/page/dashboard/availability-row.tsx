@@ -151,7 +151,10 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
       word: metrics.seconds.length > 0 ? messages.noNewRequests : messages.noRequests,
     };
   const word = messages.grades[grade];
-  return { grade, word: grade === availabilityGrade(share) ? word : messages.now({ grade: word }) };
+  if (grade !== availabilityGrade(share)) return { grade, word: messages.now({ grade: word }) };
+  // "24 % unavailable" would read as the share that failed, so say what the percentage counts.
+  const isSomePercent = share.closed >= COUNTS_BELOW && 100 * share.answered >= share.closed;
+  return { grade, word: grade === 'bad' && isSomePercent ? messages.fewAnswered : word };
 }
 
 /** The name of the service that the dashboard counts, if there are several and no selector shows which. */

@@ -23,7 +23,7 @@ export interface DataTag {
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
 
-/** Spells out the sum of the acknowledged writes, term by term. Null if there are none. */
+/** Spells out the sum of the acknowledged writes, term by term. Null if there is nothing to add up. */
 export function sumText(
   { words, scenario }: FlowWords,
   { contributions = {} }: RunSummary,
@@ -34,7 +34,7 @@ export function sumText(
     0,
   );
   const parts = Object.values(contributions);
-  if (parts.length === 0) return null;
+  if (parts.length < (first === 0 ? 2 : 1)) return null;
   const format = kept === 'rupees' ? rupees : count;
   const terms = parts.map((part) => `${part < 0 ? '−' : '+'} ${format(Math.abs(part))}`).join(' ');
   const sum = parts.reduce((all, part) => all + part, first);
@@ -78,14 +78,14 @@ export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): bool
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
 function queueTags(
-  { says, scenario }: FlowWords,
+  { words, scenario }: FlowWords,
   { meters }: RunSummary,
   signs: readonly SignModel[],
 ): DataTag[] {
   return signs.flatMap((sign) => {
     const length = queueAt(sign, scenario, meters.queues);
     return length >= LONG_QUEUE
-      ? [tag(`queue ${sign.host}`, sign.host, 'bad', says.map.queue(length))]
+      ? [tag(`queue ${sign.host}`, sign.host, 'bad', words.map.queueBrief({ length }))]
       : [];
   });
 }

@@ -1,21 +1,26 @@
 /** Map badges for an adaptive policy: each replica's consistency level, and why it last changed. */
 import type { PolicyChange, SystemText } from '../../../engine/internal.ts';
+import type { Messages } from '../../../i18n/en.ts';
 import type { SignModel } from '../../../render/map-model.ts';
 import type { State } from '../../../store/state/state.ts';
 import { policyReplicas, ruleNamer } from '../../panels/policy/policy-view.ts';
 import type { DataTag } from './data-tags.ts';
 
-/** Formats a policy's input signals, using their untranslated names from the scenario file. */
-const signalsText = ({ load, late, silent }: NonNullable<PolicyChange['seen']>): string =>
+/** Formats a policy's input signals. `load` and `late` keep their untranslated names from the scenario file. */
+const signalsText = (
+  words: Messages,
+  { load, late, silent }: NonNullable<PolicyChange['seen']>,
+): string =>
   [
     load !== undefined && `load ${Math.floor(load)}/s`,
     late !== undefined && `late ${Math.floor(100 * late)}%`,
-    silent && `silent ${silent.length}`,
+    silent && words.map.silent({ n: silent.length }),
   ]
     .filter(Boolean)
     .join(', ');
 
 export function policyTags(
+  words: Messages,
   state: Pick<State, 'scenario' | 'slice' | 'mode'>,
   text: SystemText | undefined,
   signs: readonly SignModel[],
@@ -31,7 +36,7 @@ export function policyTags(
     const names = latest.map((change) => name(change?.rule ?? null));
     return [...new Set(names)].filter(Boolean).map((level): DataTag => {
       const alike = latest.filter((_, index) => names[index] === level);
-      const seen = alike[0]?.rule && alike[0].seen && signalsText(alike[0].seen);
+      const seen = alike[0]?.rule && alike[0].seen && signalsText(words, alike[0].seen);
       const short = alike.length < latest.length ? `${alike.length}× ${level}` : level;
       const full = seen ? `${seen}: ${short}` : short;
       const tone = alike[0]?.rule ? 'active' : 'plain';

@@ -63,7 +63,7 @@ function clientsByNode(
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
 const QUEUE_FROM = 2;
 
-/** Queue length per replica label. An emptied queue stays on the map, to avoid flicker. */
+/** Queue length per replica label. An emptied queue stays on the map, to avoid flicker, unless its host is down. */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
@@ -75,7 +75,8 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
     ([host, length]) => length >= QUEUE_FROM || before.includes(host),
   );
   if (now.length > before.length) setFormed({ hosts, at: now.map(([host]) => host) });
-  return new Map(now);
+  const down = new Set(signs.filter(({ lamp }) => lamp === 'crashed').map(({ host }) => host));
+  return new Map(now.filter(([host]) => !down.has(host)));
 }
 
 /** Shows the sum of the acknowledged writes, for comparison with the replicas' value labels. */
@@ -171,7 +172,7 @@ export function MapTraffic(props: TrafficProps) {
   const blocks = useBlocks();
   // Draw no queue boxes on a small, crowded map; `dataTags` shows long queues as text badges there.
   const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
-  const levels = policyTags({ scenario, slice, mode }, system?.text, signs, isSmall);
+  const levels = policyTags(words, { scenario, slice, mode }, system?.text, signs, isSmall);
   const texts = [
     ...levels,
     ...(speech ? dataTags(speech, slice, signs, isSmall) : []),
@@ -227,7 +228,7 @@ export function MapTraffic(props: TrafficProps) {
       {queued.map((host, i) => {
         const [rect, length] = [queueRects[i], queues.get(host) ?? 0];
         const label = words.map.queue({ place: placeName(words, host), length });
-        const text = speech ? speech.says.map.queue(length) : String(length);
+        const text = words.map.queueBrief({ length });
         return rect && <QueueTag key={host} {...{ layout, rect, length, label, text }} />;
       })}
       {props.tagLayer && createPortal(<TrackPlace part={layout} />, props.tagLayer)}
