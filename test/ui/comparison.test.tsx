@@ -77,6 +77,17 @@ test('comparing during a partition shows which mode is available, linearizable a
   }
 });
 
+test('a compared run that is linearizable explains its lost writes @prove', async () => {
+  const house = await renderApp({ free: true });
+  act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
+  house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);
+  act(() => house.actions.play(false));
+  await openComparison(house);
+  expect(house.state().slice.lostWrites).not.toEqual([]);
+  const [verdict] = screen.getAllByRole('button', { name: /^Linearizable/ });
+  expect(verdict!.closest('.lane-group')).toHaveTextContent('No answer reveals the lost writes');
+});
+
 test('an intervention applies to all compared runs', async () => {
   const house = await compared();
   press('1');

@@ -179,6 +179,21 @@ test('the map draws a host’s request queue and labels it with the measured len
   expect(queue).toHaveTextContent(`queue ${at.simulation.queues[1]}`);
 });
 
+test('the map removes a host’s queue when the host crashes @prove', async () => {
+  const settings = [crowd(200), { path: 'hosts.1.serviceMicros', value: 50_000 }];
+  const at = appAt('ap', { settings }, 2e6);
+  const onFrame = vi.spyOn(at.app, 'onFrame');
+  await show(at);
+  await screen.findByRole('img', { name: /^Queue at Worli/ });
+  const interventions: Intervention[] = [{ kind: 'crash', at: 2e6, host: 'worli' }];
+  const { state, frame } = appAt('ap', { settings, interventions }, 2.1e6);
+  act(() => {
+    for (const [listener] of onFrame.mock.calls) listener(frame);
+    at.app.store.setState({ slice: state.slice });
+  });
+  expect(screen.queryByRole('img', { name: /^Queue at Worli/ })).toBeNull();
+});
+
 describe('an overload', () => {
   const rush = (strategy: string, until: number) =>
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);

@@ -10,7 +10,7 @@ export const en = {
     glossSinceRepair: 'answered since repair',
     grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
     now: (p: { grade: string }) => `${p.grade} now`,
-    fewAnswered: 'answered, so unavailable',
+    fewAnswered: { word: 'answered', more: ', so unavailable' },
     all: 'All clients',
     waiting: 'requests are waiting',
     noRequests: 'no requests yet',

@@ -11,7 +11,7 @@ export const hiLatn: DashboardMessages = {
     glossSinceRepair: 'repair ke baad mile jawab',
     grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
     now: (p) => `abhi ${p.grade}`,
-    fewAnswered: 'jawab mile, yani unavailable',
+    fewAnswered: { word: 'jawab mile', more: ': unavailable' },
     all: 'Sab clients',
     waiting: 'requests wait mein hain',
     noRequests: 'abhi koi request nahi',

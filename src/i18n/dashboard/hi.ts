@@ -11,7 +11,7 @@ export const hi: DashboardMessages = {
     glossSinceRepair: 'रिपेयर के बाद मिले जवाब',
     grades: { good: 'चालू', partial: 'आंशिक', bad: 'ठप' },
     now: (p) => `अभी ${p.grade}`,
-    fewAnswered: 'जवाब मिले, यानी ठप',
+    fewAnswered: { word: 'जवाब मिले', more: ', यानी ठप' },
     all: 'सब क्लाइंट',
     waiting: 'रिक्वेस्ट इंतज़ार में हैं',
     noRequests: 'अभी कोई रिक्वेस्ट नहीं',

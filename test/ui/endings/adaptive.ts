@@ -1,5 +1,5 @@
 export const endings = {
-  peak: /^Counting only Mumbai at the peak: 100\s% answered with the policy, [3-7]\d\s% without\. Needless changes, made while QUORUM still coped: [1-9]\.$/,
+  peak: /^Mumbai alone, at the peak: 100\s% answered with the policy, [3-7]\d\s% without\. Needless changes, while QUORUM coped: [1-9]\.$/,
   needless:
     /^8 changes were needless: (\d+)\s% answered with the policy, \1\s% without\. Stale reads: [1-9]\d* against 0/,
   blind: /^3 replicas were blind: Delhi answered 0\s% with the policy, 0\s% without/,

@@ -62,7 +62,11 @@ function Group(props: {
         <b>{props.term}</b> {props.beside}
       </p>
       <dl>{props.children}</dl>
-      {props.note && <small className="lane-note">{props.note}</small>}
+      {props.note && (
+        <small className="lane-note" data-minor="">
+          {props.note}
+        </small>
+      )}
     </div>
   );
 }

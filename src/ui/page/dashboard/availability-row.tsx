@@ -154,7 +154,7 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
   if (grade !== availabilityGrade(share)) return { grade, word: messages.now({ grade: word }) };
   // "24 % unavailable" would read as the share that failed, so say what the percentage counts.
   const isSomePercent = share.closed >= COUNTS_BELOW && 100 * share.answered >= share.closed;
-  return { grade, word: grade === 'bad' && isSomePercent ? messages.fewAnswered : word };
+  return grade === 'bad' && isSomePercent ? { grade, ...messages.fewAnswered } : { grade, word };
 }
 
 /** The name of the service that the dashboard counts, if there are several and no selector shows which. */
@@ -218,6 +218,7 @@ export function AvailabilityRow({ view }: { readonly view: DashboardView }) {
               </span>{' '}
               <small data-grade={status.grade}>
                 {status.grade === 'none' && isWaiting ? messages.waiting : status.word}
+                {'more' in status && <span>{status.more}</span>}
               </small>
             </DashboardFigure>
           );

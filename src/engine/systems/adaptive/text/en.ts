@@ -28,7 +28,7 @@ export const text = {
   'try.oscillating.1': 'Replies are late, so replicas lower their level. That empties the queues.',
   'try.oscillating.2': 'With the reason gone they return to QUORUM, and the queues fill again.',
   'end.peak':
-    'Counting only Mumbai at the peak: {mumbai-at-peak} answered with the policy, {quorum-at-peak} without. Needless changes, made while QUORUM still coped: {needless}.',
+    'Mumbai alone, at the peak: {mumbai-at-peak} answered with the policy, {quorum-at-peak} without. Needless changes, while QUORUM coped: {needless}.',
   'end.needless':
     '{needless|change was|changes were} needless: {answered} answered with the policy, {quorum-answered} without. Stale reads: {stale} against {quorum-stale}.',
   'end.blind':
