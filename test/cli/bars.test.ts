@@ -13,16 +13,16 @@ const island = (...options: string[]): Promise<BatchReport> =>
 /** Few seeds suffice to show that two configurations are identical. */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
-test(`CP mode refuses some requests and has no violation in ${RUNS} runs`, async () => {
+test(`CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {
   const many = await island('--mode', 'cp');
   expectCpBehaviour(many);
 });
 
-test(`AP mode stays available at the cost of consistency violations in ${RUNS} runs`, async () => {
+test(`AP mode stays available at the cost of consistency violations in ${RUNS} runs @prove`, async () => {
   expectApBehaviour(await island('--mode', 'ap'));
 });
 
-test(`QUORUM/QUORUM makes only the partitioned southern sites unavailable in ${RUNS} runs`, async () => {
+test(`QUORUM/QUORUM makes only the partitioned southern sites unavailable in ${RUNS} runs @prove`, async () => {
   const many = await island('--mode', 'tunable');
   // The southern sites are partitioned for 20 s of the 60 s run.
   for (const place of SOUTH)
@@ -33,7 +33,7 @@ test(`QUORUM/QUORUM makes only the partitioned southern sites unavailable in ${R
   expect(many.metrics['consistency.converged']!.min).toBe(1);
 });
 
-test('tunable mode with ONE/ONE gives the same metrics as AP mode', async () => {
+test('tunable mode with ONE/ONE gives the same metrics as AP mode @prove', async () => {
   const one = ['--set', 'services.main.read=ONE', '--set', 'services.main.write=ONE'];
   const loose = await island('--mode', 'tunable', ...one, ...few);
   const always = await island('--mode', 'ap', ...few);

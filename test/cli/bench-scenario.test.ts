@@ -8,7 +8,7 @@ test('the benchmark’s saturated cluster passes scenario validation', () => {
   expect(parseScenario(structuredClone(saturated()))).toMatchObject({ ok: true });
 });
 
-test('turning off history and trace recording does not change a run’s messages and events', () => {
+test('turning off history and trace recording does not change a run’s messages and events @prove', () => {
   const run = freshRun(saturated(), 'cp');
   const [watched, unwatched] = [runToEnd(run), runUnwatched(run)];
   expect(unwatched.messages).toEqual(watched.messages);

@@ -46,7 +46,7 @@ function ownFile(raft: object = {}): string {
   return join(folder, 'shop.json');
 }
 
-test('simulate --incident adds failure causes, alerts and simulated recommendations to the report', async () => {
+test('simulate --incident adds failure causes, alerts and simulated recommendations to the report @prove', async () => {
   expect(await commandJson('simulate', ownFile(), '--incident')).toMatchObject({
     operations: { invoked: 1, ok: 0 },
     incident: {
@@ -67,13 +67,13 @@ test('simulate --incident adds failure causes, alerts and simulated recommendati
   });
 });
 
-test('simulate --incident --html prints a page in the chosen language', async () => {
+test('simulate --incident --html prints a page in the chosen language @prove', async () => {
   const { stdout } = await command(['simulate', ownFile(), '--incident', '--html', '--lang', 'hi']);
   expect(stdout).toMatch(/^<!doctype html>\n<html lang="hi">/);
   expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
 });
 
-test('`battery` passes a correct scenario’s six fault tests, and exits with 1 and a replay link for a buggy one', async () => {
+test('`battery` passes a correct scenario’s six fault tests, and exits with 1 and a replay link for a buggy one @prove', async () => {
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);
@@ -90,7 +90,7 @@ test('`battery` passes a correct scenario’s six fault tests, and exits with 1 
   });
 });
 
-test('swarm --scenario reports the number of runs if it finds no violation, and exits with 1 if it finds one', async () => {
+test('swarm --scenario reports the number of runs if it finds no violation, and exits with 1 if it finds one @prove', async () => {
   const options = ['swarm', '--scenario', ownFile(), '--runs', '10'];
   const safe = await command(options);
   expect(safe.stdout).toContain('A violation\n  None in 10 runs.');

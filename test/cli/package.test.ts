@@ -94,7 +94,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
     ]);
   });
 
-  test('npx cap-local serves the page and the files that its service worker caches', async () => {
+  test('npx cap-local serves the page and the files that its service worker caches @prove', async () => {
     const { stderr } = await withServer(
       `${shown('npx cap-local')} --port 0`,
       folder,
@@ -117,7 +117,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
   const others = SHOWN.filter(({ command }) =>
     /^npx cap-local ([a-z]|--version|--help)/.test(command),
   );
-  test.each(others)('runs the documented command: $command', async ({ command, code }) => {
+  test.each(others)('runs the documented command: $command @prove', async ({ command, code }) => {
     // Starting npx takes a second, so without PROVE=1 only the first command goes through npx.
     const line =
       PROVE || command === others[0]?.command ? command : command.replace('npx cap-local', direct);
@@ -134,7 +134,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
     expect(JSON.parse(printed).traceHash).toBe(report.traceHash);
   });
 
-  test('a batch of runs completes, and its worker threads start no web server', async () => {
+  test('a batch of runs completes, and its worker threads start no web server @prove', async () => {
     const printed = await shellOrThrow(
       `${direct} simulate mumbai --until 1s --runs 2 --json`,
       folder,
@@ -142,7 +142,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
     expect(JSON.parse(printed).runs).toBe(2);
   });
 
-  test('help and error messages name the command as it was invoked', async () => {
+  test('help and error messages name the command as it was invoked @prove', async () => {
     const help = await shellOrThrow(`${direct} --help`, folder);
     for (const name of [
       '[--port',
@@ -165,7 +165,7 @@ describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, pre
 });
 
 test.each(INSTALL_SOURCES)(
-  '`cap-local` serves the page after a global install from %s',
+  '`cap-local` serves the page after a global install from %s @prove',
   async (way, prepare) => {
     const prefix = join(scratch, way, 'global');
     const install = (await installCommand(prepare)).replace('npm install', 'npm install -g');

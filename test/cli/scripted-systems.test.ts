@@ -20,7 +20,7 @@ async function reportUntil(until: string, source: string): Promise<RunReport> {
 }
 
 test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
-  '$scenario.name produces the same run whether given by name, as a printed file or as a link',
+  '$scenario.name produces the same run whether given by name, as a printed file or as a link @prove',
   async ({ scenario, readings }) => {
     const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);
     const report = await reportOf(scenario.name.toUpperCase());

@@ -35,7 +35,7 @@ function edited(changes: Record<string, unknown>): string {
 }
 
 test.each(BUILT_IN_SYSTEMS)(
-  '$scenario.name round-trips through its file and its link',
+  '$scenario.name round-trips through its file and its link @prove',
   async (system) => {
     const { name } = system.scenario;
     const [en, hinglish, hi] = await Promise.all(
@@ -55,13 +55,13 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('the published case study schema equals the output of `schema --system`', async () => {
+test('the published case study schema equals the output of `schema --system` @prove', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
   for (const path of ['tries.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
     expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
 });
 
-test('--print includes a case study’s text in the selected language, or in all three languages', async () => {
+test('--print includes a case study’s text in the selected language, or in all three languages @prove', async () => {
   const languages = async (...more: string[]) =>
     Object.keys(JSON.parse((await command(['systems', 'trains', '--print', ...more])).stdout).text);
   expect(await languages('--lang', 'hi')).toEqual(['hi']);
@@ -190,7 +190,7 @@ test.each<[string, string, Record<string, unknown>]>([
   },
 );
 
-test('a case study printed to a file yields the same measurements as the built-in one', async () => {
+test('a case study printed to a file yields the same measurements as the built-in one @prove', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({
@@ -200,7 +200,7 @@ test('a case study printed to a file yields the same measurements as the built-i
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('a metric added to a case study file is measured, and a wrong expected range for it fails', async () => {
+test('a metric added to a case study file is measured, and a wrong expected range for it fails @prove', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);
@@ -212,7 +212,7 @@ test('a metric added to a case study file is measured, and a wrong expected rang
 });
 
 test.each(['systems', 'simulate'])(
-  '%s reports the line of an error in a case study file and exits with 2',
+  '%s reports the line of an error in a case study file and exits with 2 @prove',
   async (name) => {
     const text = edited(named({ ...OK, site: 'pune' }));
     const line = text.split('\n').findIndex((one) => one.includes('pune')) + 1;

@@ -5,7 +5,7 @@ import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('prints the expected range and the measured value of each metric that a case study makes a claim about', async () => {
+test('prints the expected range and the measured value of each metric that a case study makes a claim about @prove', async () => {
   const { code, stdout } = await command(['systems', 'trains', '--runs', '2', '--json']);
   const rows = JSON.parse(stdout) as readonly { readonly id: string; readonly holds: boolean }[];
   expect(rows.find(({ id }) => id === 'cut-cp-north-answered')).toMatchObject({
@@ -20,7 +20,7 @@ test('prints the expected range and the measured value of each metric that a cas
   expect(code).toBe(rows.every(({ holds }) => holds) ? 0 : 1);
 });
 
-test('rejects an unknown case study and lists the valid ones', async () => {
+test('rejects an unknown case study and lists the valid ones @prove', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).join(', ');
   expect(stderr).toBe(`systems is one of ${names}, not "trams".\n`);

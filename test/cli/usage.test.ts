@@ -102,9 +102,12 @@ test.each([
   [[], 'No command'],
   [['dance'], 'dance'],
   [['simulate', 'pune'], 'pune'],
-])('%j prints one line on stderr, nothing on stdout, and exits with 2', async (options, names) => {
-  const { code, stdout, stderr } = await command(options);
-  expect(stderr).toContain(names);
-  expect(stderr.trimEnd().split('\n')).toHaveLength(1);
-  expect([code, stdout]).toEqual([2, '']);
-});
+])(
+  '%j prints one line on stderr, nothing on stdout, and exits with 2 @prove',
+  async (options, names) => {
+    const { code, stdout, stderr } = await command(options);
+    expect(stderr).toContain(names);
+    expect(stderr.trimEnd().split('\n')).toHaveLength(1);
+    expect([code, stdout]).toEqual([2, '']);
+  },
+);

@@ -64,7 +64,7 @@ describe.each(MODES)('asShipped (the real systems’ defaults) under %s', (mode)
     );
   });
 
-  it('changes the configuration of every built-in scenario when true, and of none when false', () => {
+  it('changes the configuration of every built-in scenario when true, and of none when false @prove', () => {
     for (const { name: scenario } of BUILT_IN) {
       expect(shipped({ scenario, mode })).not.toEqual(configOf({ scenario, mode }));
       expect(configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] })).toEqual(

@@ -131,7 +131,7 @@ test('CRDT operations round-trip through a shared link', () => {
   );
 });
 
-test('a CRDT counter converges but goes below zero when both sides of a partition sell the same stock', () => {
+test('a CRDT counter converges but goes below zero when both sides of a partition sell the same stock @prove', () => {
   const scenario: Scenario = {
     ...merging,
     services: { seats: merging.services['seats']! },

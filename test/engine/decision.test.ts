@@ -49,7 +49,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
   ] as const;
 
   test.each(CALCULATED)(
-    'each consistency level’s latency is within 1.5 ms of the calculated value under the failure %s',
+    'each consistency level’s latency is within 1.5 ms of the calculated value under the failure %s @prove',
     (failure, round, led) => {
       const times = (rounds: number) => round.map((ms) => rounds * ms);
       const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
@@ -133,7 +133,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
     ['QUORUM', 'storm'],
     ['LOCAL_QUORUM', 'off:Delhi'],
   ] as const)(
-    'the grid cell for %s with the failure %s has the same anomaly counts as a standalone run',
+    'the grid cell for %s with the failure %s has the same anomaly counts as a standalone run @prove',
     (level, failure) => {
       const { run, failures } = plan.rows.find((row) => row.level === level)!;
       const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
@@ -156,7 +156,7 @@ describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG },
   );
 });
 
-test('a run forked from a shared prefix has the same trace hash as one simulated from the start', () => {
+test('a run forked from a shared prefix has the same trace hash as one simulated from the start @prove', () => {
   const { run, failures } = plan.rows[0]!;
   const until = FAILURE_SPAN.from + 2_000_000;
   const alone = failures.map((interventions) => {
@@ -180,7 +180,7 @@ test('messages use a direct link even when an indirect route is faster', () => {
   expect(calm!.sites.map(({ readMs }) => Math.round(readMs.p50!))).toEqual([100, 100, 20]);
 });
 
-test('under LOCAL_QUORUM with a city partitioned, mergeable data loses no writes, but stock counts do', () => {
+test('under LOCAL_QUORUM with a city partitioned, mergeable data loses no writes, but stock counts do @prove', () => {
   const lost = (data: DecisionInput['data']) =>
     cellsOf(planGrid(decisionWith({ data, levels: ['LOCAL_QUORUM'] })), 0, ['off:Delhi'])[0]!
       .lostWrites;
@@ -256,7 +256,7 @@ const CEILINGS = [
 ] as const;
 
 test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
-  'the measured maximum throughput of %s is within 10 % of the value predicted from its message count',
+  'the measured maximum throughput of %s is within 10 % of the value predicted from its message count @prove',
   { timeout: LONG },
   (level, counted) => {
     const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });

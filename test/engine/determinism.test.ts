@@ -32,7 +32,7 @@ describe.each(MODES)('determinism under %s', (mode) => {
     );
   });
 
-  test('a clone taken at any time ends with the same hash, history and measures', () => {
+  test('a clone taken at any time ends with the same hash, history and measures @prove', () => {
     const straight = createSimulation(crowd(mode, 5), { notes: true });
     const forks: Simulation[] = [];
     assert(
@@ -55,7 +55,7 @@ describe.each(MODES)('determinism under %s', (mode) => {
     }
   });
 
-  test('the hash does not depend on the step sizes passed to runUntil', () => {
+  test('the hash does not depend on the step sizes passed to runUntil @prove', () => {
     const hash = ended(createSimulation(crowd(mode, 6)), 15 * SECOND);
     assert(
       property(array(integer({ min: 1, max: 400_000 }), { minLength: 40 }), (steps) => {
@@ -68,7 +68,7 @@ describe.each(MODES)('determinism under %s', (mode) => {
   });
 });
 
-test('every mode gets the same random draws and the same client requests', () => {
+test('every mode gets the same random draws and the same client requests @prove', () => {
   const byMode = MODES.map((mode) => drawsAndRequests(crowd(mode, 9), END));
   const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {

@@ -75,7 +75,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  '%s: renaming an id gives the same result before or after applying a strategy',
+  '%s: renaming an id gives the same result before or after applying a strategy @prove',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))

@@ -48,7 +48,7 @@ test('a client that cannot reach its replica does not count against an AP system
     expect(counts).toEqual({ answered: 3, closed: 3 });
 });
 
-test('in random bug-free runs, a violation is attributed only to faults that really occurred', () => {
+test('in random bug-free runs, a violation is attributed only to faults that really occurred @prove', () => {
   for (let seed = 1; seed <= 40; seed++) {
     const run = drawRun(seed, { ...DEFAULT_PROFILE, switches: 0 });
     const { scenario } = run;

@@ -56,7 +56,7 @@ describe.each(MODES)('interventions under %s', (mode) => {
     expect(live.faults).toEqual(scripted.faults);
   });
 
-  test('a clone taken at any point among the faults ends with the same hash and measures', () => {
+  test('a clone taken at any point among the faults ends with the same hash and measures @prove', () => {
     const straight = createSimulation(run(mode));
     const forks: Simulation[] = [];
     for (let at = 1.7 * SECOND; at < 9 * SECOND; at += FORK_EVERY) {
@@ -70,7 +70,7 @@ describe.each(MODES)('interventions under %s', (mode) => {
     }
   });
 
-  test('each kind of fault changes the trace hash', () => {
+  test('each kind of fault changes the trace hash @prove', () => {
     const calm = ended(createSimulation(run(mode, [])), 9 * SECOND);
     const once = MIXED_FAULTS.filter(
       ({ kind }) => !['release', 'unblock', 'resume', 'restart'].includes(kind),
@@ -158,7 +158,7 @@ test('an intervention of any kind is rejected if it would change nothing', () =>
   });
 });
 
-test('every mode gets the same random draws and client requests, with many kinds of fault active', () => {
+test('every mode gets the same random draws and client requests, with many kinds of fault active @prove', () => {
   const byMode = MODES.map((mode) => drawsAndRequests(run(mode), 15 * SECOND));
   const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {
@@ -208,7 +208,7 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
 );
 const schedules = fc.array(anything, { minLength: 4, maxLength: 14 });
 
-test('a run with random faults has the same hash when cloned or replayed from its link', () => {
+test('a run with random faults has the same hash when cloned or replayed from its link @prove', () => {
   forAll(RUNS, fc.constantFrom(...MODES), schedules, fc.nat(1000), at, (mode, acts, seed, when) => {
     const ordered = acts.toSorted((a, b) => a.at - b.at);
     const faultyRun = run(mode, ordered, seed);
@@ -227,7 +227,7 @@ test('a run with random faults has the same hash when cloned or replayed from it
   });
 });
 
-test('Raft stays linearizable under random faults', () => {
+test('Raft stays linearizable under random faults @prove', () => {
   forAll(RUNS * 3, schedules, fc.nat(1000), (acts, seed) => {
     const ordered = acts.toSorted((a, b) => a.at - b.at);
     const simulation = simulated(run('cp', ordered, seed), 18 * SECOND);

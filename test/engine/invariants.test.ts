@@ -15,12 +15,12 @@ function brokenBy(mode: Mode, until: number, quiet: boolean) {
   };
 }
 
-test('Raft violates no invariant during a partition or after its repair', () => {
+test('Raft violates no invariant during a partition or after its repair @prove', () => {
   expect(brokenBy('cp', CUT_OFF, false)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
   expect(brokenBy('cp', HEALED, true)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
 });
 
-test('Dynamo double-spends during a partition, although convergence is not yet violated', () => {
+test('Dynamo double-spends during a partition, although convergence is not yet violated @prove', () => {
   const cut = brokenBy('ap', CUT_OFF, false);
   expect(cut.spentTwice).toBeGreaterThan(0);
   expect(cut.linearizable).toBeGreaterThan(cut.spentTwice);

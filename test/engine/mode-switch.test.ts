@@ -277,7 +277,7 @@ const someRun = fc.record({
 });
 
 describe('a mode switch at an arbitrary time', () => {
-  test('gives the same hash whether scripted in advance or applied live to a clone', () => {
+  test('gives the same hash whether scripted in advance or applied live to a clone @prove', () => {
     const moment = fc.integer({ min: ms(500), max: ms(6500) });
     forAll(25, someRun, moment, ({ seed, mode, switches, faults }, at) => {
       const payments = [1100, 2100, 3100, 4100, 5100].flatMap((time) => [
@@ -332,7 +332,7 @@ describe('a mode switch at an arbitrary time', () => {
     return losing;
   }
 
-  test('carries over every acknowledged payment when there is no partition', () => {
+  test('carries over every acknowledged payment when there is no partition @prove', () => {
     expect(runsThatLose(fullEngineParts, 40)).toBe(0);
   });
 

@@ -139,7 +139,7 @@ function agree(found: readonly (number | null)[], model: readonly (number | null
   });
 }
 
-test('each level’s latency is the round trip to the k-th nearest replica, with and without cut links', () => {
+test('each level’s latency is the round trip to the k-th nearest replica, with and without cut links @prove', () => {
   fc.assert(
     fc.property(country, level, fc.subarray([...PAIRS]), (drawn, level, apart) => {
       const cut = pairsOf(drawn)

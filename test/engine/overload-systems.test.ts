@@ -92,7 +92,7 @@ describe('big-billion-days', () => {
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'the decision %s raises its metric less when postponed, and least when switched off',
+    'the decision %s raises its metric less when postponed, and least when switched off @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

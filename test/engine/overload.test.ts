@@ -139,7 +139,7 @@ describe('a service time of zero', () => {
   );
 });
 
-test('a clone taken while queues are long ends with the same hash as the original', () => {
+test('a clone taken while queues are long ends with the same hash as the original @prove', () => {
   const simulation = simulated(run('ap', 4000), 12 * SECOND + 345_678);
   expect(Math.max(...simulation.queues)).toBeGreaterThan(BOUND / 2);
   const clone = simulation.clone();

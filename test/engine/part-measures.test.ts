@@ -15,7 +15,7 @@ test('metrics filtered to all keys of the only service equal the metrics of the 
   expect(simulation.measures().staleReads).toBeGreaterThan(30);
 });
 
-test('per-key metrics show divergence only for the keys that are being written', () => {
+test('per-key metrics show divergence only for the keys that are being written @prove', () => {
   const { scenario } = MERGING;
   const timeline = scenario.timeline.filter(({ kind }) => kind !== 'invoke');
   const simulation = simulated({ scenario: { ...scenario, timeline } }, 12 * SECOND);

@@ -58,7 +58,7 @@ const { checks: _, ...unasked } = upi.services['switch']!;
 const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: unasked } };
 
 describe('a client with a pending payment', () => {
-  test('learns the outcome only after the payment coordinator knows it', () => {
+  test('learns the outcome only after the payment coordinator knows it @prove', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     expect(at(run, 18.5).phones['meera']).toMatchObject({
       outcome: 'unknown',
@@ -82,7 +82,7 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('checks the status only at 90, 180 and 360 s under the schedule set by NPCI, the UPI operator', () => {
+  test('checks the status only at 90, 180 and 360 s under the schedule set by NPCI, the UPI operator @prove', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
@@ -147,7 +147,7 @@ test('a half-open circuit breaker rejects a second trial while the first is pend
   expect(run.history.map(({ why }) => why)).toEqual([undefined, undefined, 'breaker-open']);
 });
 
-test('in a retry storm, a circuit breaker raises availability for unrelated payments', () => {
+test('in a retry storm, a circuit breaker raises availability for unrelated payments @prove', () => {
   const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
     const { bank, asked, answered } = at(begun([], [{ path: 'strategy', value }], upiEvening), 110)
       .tally.bystanders!;
@@ -197,7 +197,7 @@ const trouble = fc
     ][kind] as Intervention[];
   });
 
-test('under random faults, balances plus money in transit are conserved at all times', () => {
+test('under random faults, balances plus money in transit are conserved at all times @prove', () => {
   const flow = fc.constantFrom('payments', 'saga', 'two-phase');
   const friends = Object.keys(ADDRESS) as Friend[];
   const pays = [3, 5, 7, 9, 11, 13].map((time, i) =>
@@ -277,7 +277,7 @@ test('a workload’s payees can be given by address prefix, and a prefix that ma
   expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
 });
 
-test('a scenario written before status checks existed keeps its trace hash', () => {
+test('a scenario written before status checks existed keeps its trace hash @prove', () => {
   const { checks: __, ...before } = upiEvening.services['switch']!;
   const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
   const run = createSimulation({ ...runWith([], [], scenario), seed: 1 }, { measured: false });

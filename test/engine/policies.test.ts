@@ -343,7 +343,7 @@ describe('verdicts from the run without the policy', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
-  test('a rule evaluated every second triggers in time, but one evaluated every 5 s is rated `late`', () => {
+  test('a rule evaluated every second triggers in time, but one evaluated every 5 s is rated `late` @prove', () => {
     const rules = [{ ...LATE, hosts: ['c'] }];
     expect(verdicts({ rules }, [muteC(1500)])).toEqual({ a: [], c: [] });
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });

@@ -31,7 +31,7 @@ function predicted(topology: Scenario, cut: string): Map<string, HostOutcomes> {
 
 describe.each(QUORUM_TOPOLOGIES)('quorum predictions with %s', (_, topology, n) => {
   test.each(topology.cuts.map((cut, at) => [cut.id, cut, at] as const))(
-    'match the simulated outcomes under the cut %s',
+    'match the simulated outcomes under the cut %s @prove',
     (_name, cut, at) => {
       const wrong: unknown[] = [];
       let kinds = new Set<string>();

@@ -181,7 +181,7 @@ describe('consistency metrics', () => {
     expect(valueIn(inCut)({ measure: 'convergenceTime', since: 'heal' })).toBeNull();
   });
 
-  test('replicas differ just before the convergence time and agree just after', () => {
+  test('replicas differ just before the convergence time and agree just after @prove', () => {
     const moment = 40 * SECOND + value({ measure: 'convergenceTime', since: 'heal' })! * 1000;
     const versions = (time: number) => {
       const then = at(time / SECOND, bounded);
@@ -282,7 +282,7 @@ describe('measures of two payments from one balance of 600, on the two sides of 
 });
 
 describe('metrics of replica state', () => {
-  test('a CRDT loses updates only while every replica that has them is down', () => {
+  test('a CRDT loses updates only while every replica that has them is down @prove', () => {
     const run = runOf(MERGING, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
     const [whole, crashed] = [at(13, run), at(13, { ...run, interventions: [crash] })];
@@ -325,7 +325,7 @@ describe('metrics of multi-step payments', () => {
     return { ...run, interventions: [heal] };
   }
 
-  test('a payment is in progress and pending during the cut, and paid after it', () => {
+  test('a payment is in progress and pending during the cut, and paid after it @prove', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     const readings: Reading[] = [
       { measure: 'inProgress' },
@@ -345,7 +345,7 @@ describe('metrics of multi-step payments', () => {
     expect([balance(end - 0.2), balance(end)]).toEqual([5000, 5300]);
   });
 
-  test('money is in transit until the credit, and the client learns the outcome from a later status check', () => {
+  test('money is in transit until the credit, and the client learns the outcome from a later status check @prove', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     expect([during, after].map((run) => valueIn(run)({ measure: 'moneyInTransit' }))).toEqual([
       300, 0,
@@ -374,7 +374,7 @@ describe('metrics of multi-step payments', () => {
 describe('metrics that reconcile payments with balances', () => {
   const of = (run: Simulation, key: string) => run.history.filter(({ op }) => op.key === key);
 
-  test('the discrepancy metrics report an overdraft and an offline sale that is declined later', () => {
+  test('the discrepancy metrics report an overdraft and an offline sale that is declined later @prove', () => {
     const run = at(70, runOf(PAYTM, {}, 1));
     const value = valueIn(run);
     const overdraft = { measure: 'discrepancyAmount', kind: 'overdraft', key: 'wallet' } as const;
@@ -387,7 +387,7 @@ describe('metrics that reconcile payments with balances', () => {
     expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
   });
 
-  test('`postingDelay` is the time from a payment order’s request to its debit', () => {
+  test('`postingDelay` is the time from a payment order’s request to its debit @prove', () => {
     const variants = { neft: { only: { service: ['neft', 'orders-*'] } } };
     const run = runOf({ ...PAYTM, variants }, { variant: 'neft' }, 1);
     const end = at(70, run);
@@ -404,7 +404,7 @@ describe('metrics that reconcile payments with balances', () => {
     expect(Math.abs(Math.max(...waits) / 1000 - value!)).toBeLessThan(600);
   });
 
-  test('under last write wins, the lost amount equals acknowledged payments minus debits', () => {
+  test('under last write wins, the lost amount equals acknowledged payments minus debits @prove', () => {
     const run = at(70, runOf(PAYTM, { variant: 'wallet', strategy: 'later-wins' }, 1));
     const debited = Object.entries(run.scenario.services['wallet']!.initial).reduce(
       (sum, [key, first]) => sum + first - run.held(0, key)!.data!,

@@ -146,7 +146,7 @@ describe.each([
     return run;
   }
 
-  test(`stock, money and orders are consistent after each of ${SCHEDULES} random fault schedules`, () => {
+  test(`stock, money and orders are consistent after each of ${SCHEDULES} random fault schedules @prove`, () => {
     let [disturbed, fruitful] = [0, 0];
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const run = settled(seed);

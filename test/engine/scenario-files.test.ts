@@ -220,7 +220,7 @@ describe('times with a unit', () => {
     expect(within(text)).toBe(kind);
   });
 
-  test('writing a time as a string with the unit `us` gives the same scenario as the bare number', () => {
+  test('writing a time as a string with the unit `us` gives the same scenario as the bare number @prove', () => {
     let times = 0;
     // The file is reparsed for every number, so skip scenarios with many clients, which only repeat the same
     // fields.

@@ -53,7 +53,7 @@ const VARIANTS: Readonly<Record<string, Retype>> = {
 };
 
 describe.each([...BUILT_IN, RICH])('$name', (scenario) => {
-  test.each(Object.entries(VARIANTS))('parses to the same scenario with %s', (_, retype) => {
+  test.each(Object.entries(VARIANTS))('parses to the same scenario with %s @prove', (_, retype) => {
     expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
   });
 

@@ -38,7 +38,7 @@ const isUnanswered = ({ outcome }: OperationRecord) =>
 const paid = ({ op, outcome }: OperationRecord): number =>
   outcome === 'ok' && op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-it('the metric for money created by refunds matches the banks’ balances, payment by payment', () => {
+it('the metric for money created by refunds matches the banks’ balances, payment by payment @prove', () => {
   const setup = { variant: 'answers-lost', strategy: 'hasty' };
   const { run, value, cases, casesAmount, count } = play('upi-evening', setup, 170);
   const atFirst = 3 * 5000 + 240 * 10_000;
@@ -52,7 +52,7 @@ it('the metric for money created by refunds matches the banks’ balances, payme
   expect(group!.listed).toHaveLength(CASES_MAX);
 });
 
-it('the scoreboard counts money in transit and pending payments during a partition', () => {
+it('the scoreboard counts money in transit and pending payments during a partition @prove', () => {
   const { run, value, cases, casesAmount, count } = play('upi-evening', { strategy: 'storm' }, 98);
   const missing = 3 * 5000 + 240 * 10_000 - sum(balances(run, 'bank-'));
   // Allow a difference of one payment: a follower may not have applied the latest one yet.
@@ -69,7 +69,7 @@ it('the scoreboard counts money in transit and pending payments during a partiti
   expect(cases('other-banks-answered')).toMatchObject([{ kind: 'unanswered', count: unanswered }]);
 });
 
-it('the scoreboard’s overdrafts and lost debits match the wallets’ balances', () => {
+it('the scoreboard’s overdrafts and lost debits match the wallets’ balances @prove', () => {
   const merged = play('paytm', { variant: 'wallet' }, 60);
   const overdrawn = -sum(balances(merged.run, 'wallet').filter((balance) => balance < 0));
   expect(overdrawn).toBeGreaterThan(100);
@@ -94,7 +94,7 @@ it('the scoreboard’s overdrafts and lost debits match the wallets’ balances'
   ]);
 });
 
-it('the scoreboard’s counts of card sales declined later and queued NEFT transfers match the accounts', () => {
+it('the scoreboard’s counts of card sales declined later and queued NEFT transfers match the accounts @prove', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -

@@ -114,7 +114,7 @@ describe('eventual consistency is violated', () => {
   });
 });
 
-test('a correct system never violates eventual consistency, whenever its run ends', () => {
+test('a correct system never violates eventual consistency, whenever its run ends @prove', () => {
   const duration = fc.integer({ min: ms(100), max: ms(30_000) });
   const intervals = fc.record({
     hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),

@@ -165,7 +165,7 @@ describe('a takeover', () => {
     expect(value(simulation, 'lostWrites', { cause: 'rollback' })).toBe(lost);
   });
 
-  test('gives the same trace hash when the simulation is repeatedly cloned', () => {
+  test('gives the same trace hash when the simulation is repeatedly cloned @prove', () => {
     const timeline = [
       cut(3 * S),
       takeover(4 * S, 'b', { delay: S }),

@@ -60,14 +60,17 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
     .map((setup) => [runName(system, setup), setup] as const)
     .filter(([name]) => few?.includes(name) ?? true);
 
-  test.each(setups)('has its metrics within their expected ranges in the run %s', (_, setup) => {
-    const values = measureClaims(system, setup, 7);
-    expect(values.size).toBeGreaterThan(0);
-    for (const [id, value] of values) {
-      const claim = claims.find((one) => one.id === id)!;
-      expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
-    }
-  });
+  test.each(setups)(
+    'has its metrics within their expected ranges in the run %s @prove',
+    (_, setup) => {
+      const values = measureClaims(system, setup, 7);
+      expect(values.size).toBeGreaterThan(0);
+      for (const [id, value] of values) {
+        const claim = claims.find((one) => one.id === id)!;
+        expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
+      }
+    },
+  );
 });
 
 test('a case study’s claim fails if the state that should trigger its fault never occurs', () => {

@@ -192,7 +192,7 @@ describe('the streaming reader rejects oversized input', () => {
     expect(problemOf(records[0])).toMatchObject({ kind, line: 1 });
   });
 
-  test('more events than one history may have', () => {
+  test('more events than one history may have @prove', () => {
     const event = '[0 :invoke :read nil]\n[0 :ok :read 1]\n';
     const records = readLong('', event, (RECORD_LIMITS.events / 2 + 1) * event.length);
     expect(problemOf(records[0])).toMatchObject({

@@ -63,7 +63,7 @@ const inAllForms = (verdict: string, unchecked: number) =>
 const live = new Set<string>();
 
 test.each(CASES)(
-  '%s: checking the exported history gives the same result as the check during the run',
+  '%s: checking the exported history gives the same result as the check during the run @prove',
   (_, run, { fibres }) => {
     const faults = fc.record({
       seed: fc.nat(1_000_000),
@@ -110,7 +110,7 @@ test('exported sequential UPI payments are not reported as lost updates', () => 
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('payment orders that the bank updates internally are not reported as thin-air reads', () => {
+test('payment orders that the bank updates internally are not reported as thin-air reads @prove', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

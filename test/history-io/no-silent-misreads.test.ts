@@ -116,7 +116,7 @@ const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
 ];
 
 test.each(FORMATS)(
-  '%s: an unusual status gives the right verdict, a rejection or a warning',
+  '%s: an unusual status gives the right verdict, a rejection or a warning @prove',
   (name, changes, write) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 120, size: 'max' });
     const found = new Set<string>();

@@ -155,7 +155,7 @@ test.each([
   expect(record?.kind === 'broken' && recordProblemText(en, record.problem)).toContain(message);
 });
 
-test('verdicts for MIT 6.5840’s versioned store match brute force', () => {
+test('verdicts for MIT 6.5840’s versioned store match brute force @prove', () => {
   const step = fc.record({
     isPut: fc.boolean(),
     value: fc.constantFrom('a', 'b'),

@@ -34,7 +34,7 @@ const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
 describe('the battery', SLOW, () => {
-  test('finds that CP keeps its guarantees but misses the SLA under the standard fault tests', () => {
+  test('finds that CP keeps its guarantees but misses the SLA under the standard fault tests @prove', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
     expect(answers).toMatchObject({
@@ -53,7 +53,7 @@ describe('the battery', SLOW, () => {
     }
   });
 
-  test('finds that AP with a periodic commit log meets the SLA but loses writes in conflicts and restarts', () => {
+  test('finds that AP with a periodic commit log meets the SLA but loses writes in conflicts and restarts @prove', () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));
@@ -65,7 +65,7 @@ describe('the battery', SLOW, () => {
     });
   });
 
-  test('detects a payment coordinator that creates money, in a run that replays from its share link', () => {
+  test('detects a payment coordinator that creates money, in a run that replays from its share link @prove', () => {
     const { all, verdicts } = batteryOf(
       runOf({ scenario: 'upi', seed: 1, settings: strategy('hasty') }),
     );
@@ -111,7 +111,7 @@ describe('the battery', SLOW, () => {
     expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
   });
 
-  test('decides the capacity check from a run at twice the normal load', () => {
+  test('decides the capacity check from a run at twice the normal load @prove', () => {
     const capacityAt = (serviceMicros: number) => {
       const plan = planBattery(
         runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }),
@@ -130,7 +130,7 @@ describe('the battery', SLOW, () => {
 
   const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
   test.each(names)(
-    'finds a cause for every failed or inconsistent request in %s, and no violated guarantee',
+    'finds a cause for every failed or inconsistent request in %s, and no violated guarantee @prove',
     (scenario) => {
       const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
       expect(all).toHaveLength(plan.cases.length);

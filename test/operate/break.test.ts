@@ -37,7 +37,7 @@ function fewestLinks(scenario: Scenario): number {
 
 describe('Break my system', { timeout: 600_000 }, () => {
   test.each(['mumbai', 'india'])(
-    'finds two payments that race under QUORUM in %s, with nothing cut',
+    'finds two payments that race under QUORUM in %s, with nothing cut @prove',
     (scenario) => {
       const { found } = search(
         { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
@@ -54,7 +54,7 @@ describe('Break my system', { timeout: 600_000 }, () => {
   );
 
   test.each(['mumbai', 'india'])(
-    'finds the fewest link cuts that leave a client without service in %s',
+    'finds the fewest link cuts that leave a client without service in %s @prove',
     (scenario) => {
       const { found } = search({ scenario }, 'outage');
       const simulation = replayed(found);
@@ -82,7 +82,7 @@ describe('Break my system', { timeout: 600_000 }, () => {
     },
   );
 
-  test('finds no violation under CP, and reports how many runs it tried', () => {
+  test('finds no violation under CP, and reports how many runs it tried @prove', () => {
     expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
   });
 
@@ -105,7 +105,7 @@ describe('Break my system', { timeout: 600_000 }, () => {
     expect(replayed(found).measures().verdict).toBe('violated');
   });
 
-  test('finds a lost write in a scenario that has only background traffic', () => {
+  test('finds a lost write in a scenario that has only background traffic @prove', () => {
     const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
     expect(found).toMatchObject({ faults: [], requests: 0 });
     expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);

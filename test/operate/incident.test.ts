@@ -168,7 +168,7 @@ describe('a fault that is planted alone', () => {
     },
   );
 
-  test('payments that fail because their bank is partitioned are classified as `chosen-consistency`', () => {
+  test('payments that fail because their bank is partitioned are classified as `chosen-consistency` @prove', () => {
     const run = runOf({ scenario: 'upi-evening' });
     const { causes } = incidentOf(run, 110 * SECOND);
     expect(causes).toMatchObject([{ class: 'chosen-consistency', reason: 'service-unreachable' }]);
@@ -236,7 +236,7 @@ test('the incident report of a fault-free run has no alert, suspicion or bad req
   });
 });
 
-test('the worker’s incident report is the same whether computed incrementally or from scratch', () => {
+test('the worker’s incident report is the same whether computed incrementally or from scratch @prove', () => {
   const ask = watcher();
   const [calm, faulty] = [planted('cp', []), planted('cp', [cut(ISLAND)])];
   const steps = [
@@ -263,7 +263,7 @@ describe('advice', () => {
     return { others, advice: adviceOf(incidentOf(run), others, results) };
   }
 
-  test('recommends the mode that stays available in a partition, with figures from a rerun in that mode', () => {
+  test('recommends the mode that stays available in a partition, with figures from a rerun in that mode @prove', () => {
     const { advice } = advised(planted('cp', [cut(ISLAND)]));
     expect(advice).toMatchObject([{ id: 'ap', helps: 'unanswered', unanswered: 0 }]);
     const rerun = createSimulation(advice[0]!.run);

@@ -74,7 +74,7 @@ describe('the race between 10 % and 90 % of the mining power', () => {
   }
 
   test(
-    `in ${RUNS} races, the 10 % miner catches up after z blocks as often as the exact formula predicts`,
+    `in ${RUNS} races, the 10 % miner catches up after z blocks as often as the exact formula predicts @prove`,
     { timeout: 600_000 },
     () => {
       const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
@@ -190,7 +190,7 @@ describe('after a partition', () => {
   });
 });
 
-test('the payments counted as undone are those that were confirmed and are missing from the balances', () => {
+test('the payments counted as undone are those that were confirmed and are missing from the balances @prove', () => {
   let total = 0;
   for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));

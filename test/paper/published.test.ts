@@ -98,14 +98,14 @@ describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const)
   (id, experiment) => {
     const few = SMOKE_CHECKS[id]!;
 
-    test('a short sample of runs contradicts no published number', () => {
+    test('a short sample of runs contradicts no published number @prove', () => {
       const rows = experiment.published.map(({ row }) => row);
       expect(rows).toEqual(expect.arrayContaining([...few.settles]));
       const names = Object.keys(experiment.scenarios);
       expect(names.flatMap((name) => contradicted(part(experiment, name), few))).toEqual([]);
     });
 
-    test('a short sample of runs detects a deliberately wrong scenario', () => {
+    test('a short sample of runs detects a deliberately wrong scenario @prove', () => {
       const [name, change] = few.mistake;
       const right = part(experiment, name);
       const wrong = { ...right, scenarios: { [name]: change(right.scenarios[name]!) } };

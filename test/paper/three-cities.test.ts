@@ -161,7 +161,7 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   expectTimes(found.payment, payment);
 });
 
-test('a SERIAL payment takes four QUORUM round trips and a read three; LOCAL_SERIAL needs no other city', () => {
+test('a SERIAL payment takes four QUORUM round trips and a read three; LOCAL_SERIAL needs no other city @prove', () => {
   const serial = measured(levels('SERIAL'));
   expectTimes(serial.payment, [100, 120, 100], 0.5);
   expectTimes(serial.check, [75, 90, 75], 0.5);
@@ -205,16 +205,19 @@ const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
 
 const failures = Object.keys(FAILURES) as Failure[];
 
-test.each(failures)('each consistency level has the calculated latencies with %s', (failure) => {
-  const faults = FAILURES[failure];
-  for (const level of ['ONE', 'TWO', 'THREE', 'LOCAL_ONE', 'LOCAL_QUORUM'] as const) {
-    expectTimes(measured(levels(level), faults).check, AT_HOME);
-  }
-  expectTimes(measured(levels('QUORUM'), faults).check, QUORUM[failure]);
-  expectTimes(measured(levels('ALL'), faults).check, EVERYWHERE[failure]);
-  const each = measured(levels('LOCAL_QUORUM', 'EACH_QUORUM'), faults);
-  expectTimes(each.payment, EVERYWHERE[failure]);
-});
+test.each(failures)(
+  'each consistency level has the calculated latencies with %s @prove',
+  (failure) => {
+    const faults = FAILURES[failure];
+    for (const level of ['ONE', 'TWO', 'THREE', 'LOCAL_ONE', 'LOCAL_QUORUM'] as const) {
+      expectTimes(measured(levels(level), faults).check, AT_HOME);
+    }
+    expectTimes(measured(levels('QUORUM'), faults).check, QUORUM[failure]);
+    expectTimes(measured(levels('ALL'), faults).check, EVERYWHERE[failure]);
+    const each = measured(levels('LOCAL_QUORUM', 'EACH_QUORUM'), faults);
+    expectTimes(each.payment, EVERYWHERE[failure]);
+  },
+);
 
 test.each(failures)('Raft led from Mumbai has the calculated latencies with %s', (failure) => {
   const { check, payment } = measured(ledFrom('mumbai'), FAILURES[failure]);

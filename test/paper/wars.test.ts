@@ -141,14 +141,14 @@ test.each([
   [3, 2, 1],
   [5, 2, 3],
 ])(
-  'the engine matches the WARS model at N=%i R=%i W=%i with a distinct delay per leg',
+  'the engine matches the WARS model at N=%i R=%i W=%i with a distinct delay per leg @prove',
   (copies, read, write) => {
     const predicted = wars({ read, write, legs: LEGS, copies, after: AFTER });
     expect(differing(systemOf(copies, read, write), rowsOf(predicted, AFTER))).toEqual([]);
   },
 );
 
-test('detects a model with the write-ack and read-response delays swapped', () => {
+test('detects a model with the write-ack and read-response delays swapped @prove', () => {
   const legs = { ...LEGS, a: LEGS.s, s: LEGS.a };
   const predicted = wars({ read: 2, write: 1, legs, copies: 3, after: AFTER });
   expect(differing(systemOf(3, 2, 1), rowsOf(predicted, AFTER))).not.toEqual([]);
@@ -156,7 +156,7 @@ test('detects a model with the write-ack and read-response delays swapped', () =
 
 const file = new URL('scenarios/pbs-wan-r1-w1.json', import.meta.url);
 
-test('the engine matches the WARS model across three datacentres 75 ms apart', () => {
+test('the engine matches the WARS model across three datacentres 75 ms apart @prove', () => {
   const scenario = loadScenario(readFileSync(file, 'utf8'));
   if (!scenario.ok) throw new Error(`${scenario.problem.kind} at ${scenario.problem.path}`);
   const { latency, classes } = scenario.value.fibres[0]!;

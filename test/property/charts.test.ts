@@ -38,7 +38,7 @@ test('a chart covers all elapsed time with at most 60 columns, each a power of t
 });
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  '%s: chart data matches a recount of the run',
+  '%s: chart data matches a recount of the run @prove',
   (mode) => {
     const simulation = createSimulation(crowd(mode));
     for (const now of [0.4, 7.3, 19.9, 34, 61.7, 75].map((seconds) => seconds * SECOND)) {
@@ -98,7 +98,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('the chart shades a fault’s interval exactly while a fault of that kind is active', () => {
+test('the chart shades a fault’s interval exactly while a fault of that kind is active @prove', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const host = fc.constantFrom(...hosts);
   const act: fc.Arbitrary<Intervention> = fc.oneof(

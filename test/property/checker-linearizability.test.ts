@@ -17,7 +17,7 @@ test.each([
   { processes: 4, operations: 12, lies: 4 },
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
-])('flags the same first non-linearizable prefix as the oracle, with %o', (shape) => {
+])('flags the same first non-linearizable prefix as the oracle, with %o @prove', (shape) => {
   forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
     const events = historyFrom(ns, shape);
     expect(flaggedAt(events)).toBe(firstBad(events));
@@ -48,7 +48,7 @@ test.each([
   expect(found).toBeGreaterThan(300);
 });
 
-test('a cloned checker and its original evolve independently', () => {
+test('a cloned checker and its original evolve independently @prove', () => {
   const verdicts = (checker: RegisterChecker, events: readonly HistoryEvent[]) =>
     events.map((event) => checker.push(event));
   forAll(1000, numbers, numbers, fc.nat(100), (ns, other, share) => {
@@ -69,7 +69,7 @@ test('a cloned checker and its original evolve independently', () => {
   });
 });
 
-test('checker memory is bounded by concurrency, not history length', () => {
+test('checker memory is bounded by concurrency, not history length @prove', () => {
   const checker = new RegisterChecker();
   let largest = 0;
   for (let id = 1; id <= 5_000; id++) {
@@ -202,7 +202,7 @@ test.each([
   },
 );
 
-test('the online checker flags exactly the first non-linearizable prefix', () => {
+test('the online checker flags exactly the first non-linearizable prefix @prove', () => {
   let bad = 0;
   let count = 0;
   forAll(4000, numbers, (ns) => {

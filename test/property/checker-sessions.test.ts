@@ -316,16 +316,19 @@ const named = (found: readonly SessionViolation[]): string[] =>
 test.each([
   ['answers alone', false],
   ['the servers’ order', true],
-] as const)('using %s, the checker finds the same violations as the oracle', (_, ordered) => {
-  const seen = new Set<string>();
-  forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {
-    const driver = random(draws, ordered);
-    const expected = oracle(driver.history.records, ordered ? driver.stamps : null);
-    expect(named(driver.found)).toEqual(expected);
-    for (const { guarantee } of driver.found) seen.add(guarantee);
-  });
-  expect(seen.size).toBe(4);
-});
+] as const)(
+  'using %s, the checker finds the same violations as the oracle @prove',
+  (_, ordered) => {
+    const seen = new Set<string>();
+    forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {
+      const driver = random(draws, ordered);
+      const expected = oracle(driver.history.records, ordered ? driver.stamps : null);
+      expect(named(driver.found)).toEqual(expected);
+      for (const { guarantee } of driver.found) seen.add(guarantee);
+    });
+    expect(seen.size).toBe(4);
+  },
+);
 
 test('events pushed to a cloned checker do not affect the original', () => {
   const driver = new SessionDriver();

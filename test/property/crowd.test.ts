@@ -32,7 +32,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
     ['mumbai-island-cut', 'cp', '761613a39bf2d516'],
     ['mumbai-island-cut', 'ap', '309bfe3b9e9bb047'],
   ] as const)(
-    '%s under %s keeps its recorded trace hash without background clients',
+    '%s under %s keeps its recorded trace hash without background clients @prove',
     (name, mode, hash) => {
       const simulation = simulated(crowded(0, { scenario: name, mode }), 60_000_000);
       expect(simulation.traceHash()).toBe(hash);
@@ -86,7 +86,7 @@ describe('background clients', () => {
     expect([...sides.values()].every(({ size }) => size === 2)).toBe(true);
   });
 
-  test('wallet choice follows a Zipf distribution with integer weights', () => {
+  test('wallet choice follows a Zipf distribution with integer weights @prove', () => {
     expect(zipfWeights(4, 0)).toEqual([1_000_000, 1_000_000, 1_000_000, 1_000_000]);
     expect(zipfWeights(4, 1)).toEqual([1_000_000, 500_000, 333_333, 250_000]);
     expect(zipfWeights(2, 4)).toEqual([1_000_000, 62_500]);

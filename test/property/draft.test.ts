@@ -40,7 +40,7 @@ const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraf
 const hashOf = (run: Run, until: number): string => simulated(run, until).traceHash();
 
 test.each(BUILT_IN.map(({ name }) => name))(
-  'the built-in scenario %s converts to a valid editor draft with the same trace hash',
+  'the built-in scenario %s converts to a valid editor draft with the same trace hash @prove',
   (name) => {
     const draft = draftFromRun(runOf({ scenario: name }))!;
     expect(problemsOf(draft)).toEqual([]);
@@ -69,7 +69,7 @@ test('a draft made from a run keeps its mode, settings and interventions, and so
 });
 
 test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
-  '%s round-trips through a draft file and a share link',
+  '%s round-trips through a draft file and a share link @prove',
   async (_, scenario) => {
     const file = new Blob([draftText(scenario)]);
     expect(await readDraft(file)).toEqual({ ok: true, draft: { ...scenario } });
@@ -115,7 +115,7 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 /** Problems that an edit may leave for the user to fix, such as too few or disconnected sites. */
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
-test('no removal or rename leaves a dangling reference', () => {
+test('no removal or rename leaves a dangling reference @prove', () => {
   const runs = process.env['PROVE'] ? 500 : 150;
   const someEdits = fc.array(edit, { minLength: 1, maxLength: 5 });
   forAll(runs, fc.constantFrom(...SOUND), someEdits, (scenario, edits) => {
@@ -136,43 +136,40 @@ test('no removal or rename leaves a dangling reference', () => {
   });
 });
 
-test('renaming a bank service updates its customers’ addresses', () => {
+test('renaming a bank service updates its customers’ addresses @prove', () => {
   const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
   expect(problemsOf(next)).toEqual([]);
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
 });
 
-test('a rename keeps the draft valid and is reversible', () => {
-  for (const scenario of SOUND) {
-    // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
-    const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
-    for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
-      for (const { id } of scenario[LISTS[what]].slice(0, most)) {
-        const next = renameEntity(scenario, what, id, 'another-name');
-        expect(problemsOf(next)).toEqual([]);
-        expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
-      }
-    }
-    const service = Object.keys(scenario.services)[0]!;
-    for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
-      // Keep the key's bank prefix (`bank:`) and rename only the part after it.
-      const name = key.replace(/[^:]*$/, 'purse');
-      const next = withWalletName(scenario, service, key, name);
+test.each(SOUND)('a rename keeps the draft of $name valid and is reversible @prove', (scenario) => {
+  // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
+  const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
+  for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
+    for (const { id } of scenario[LISTS[what]].slice(0, most)) {
+      const next = renameEntity(scenario, what, id, 'another-name');
       expect(problemsOf(next)).toEqual([]);
-      expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // Removing a key is a problem only if a transaction uses it. In 'migration', one uses every key.
-      const isCalled =
-        scenario.name === 'migration' ||
-        JSON.stringify(scenario.services).includes(`"key":"${key}"`);
-      expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
+      expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
     }
-    const next = withServiceName(scenario, service, 'ledger');
-    expect(problemsOf(next)).toEqual([]);
-    expect(withServiceName(next, 'ledger', service)).toEqual(scenario);
   }
+  const service = Object.keys(scenario.services)[0]!;
+  for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
+    // Keep the key's bank prefix (`bank:`) and rename only the part after it.
+    const name = key.replace(/[^:]*$/, 'purse');
+    const next = withWalletName(scenario, service, key, name);
+    expect(problemsOf(next)).toEqual([]);
+    expect(withWalletName(next, service, name, key)).toEqual(scenario);
+    // Removing a key is a problem only if a transaction uses it. In 'migration', one uses every key.
+    const isCalled =
+      scenario.name === 'migration' || JSON.stringify(scenario.services).includes(`"key":"${key}"`);
+    expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
+  }
+  const next = withServiceName(scenario, service, 'ledger');
+  expect(problemsOf(next)).toEqual([]);
+  expect(withServiceName(next, 'ledger', service)).toEqual(scenario);
 });
 
-test('removing a host or wallet from a service reassigns its clients', () => {
+test('removing a host or wallet from a service reassigns its clients @prove', () => {
   for (const scenario of SOUND) {
     const service = Object.keys(scenario.services)[0]!;
     const { hosts } = scenario.services[service]!;
@@ -246,7 +243,7 @@ test('the three-city template has the India scenario’s latencies and one parti
   expect(again).toEqual({ ...cities.fibres[0], id: 'cable-1' });
 });
 
-test('a new partition isolates a site, and its sides can be named', () => {
+test('a new partition isolates a site, and its sides can be named @prove', () => {
   for (const scenario of SOUND) {
     const cut = newCut({ ...scenario, cuts: [] })!;
     const [least] = cutSides(scenario, cut);

@@ -33,7 +33,7 @@ const anyPlaces = fc.array(fc.constantFrom('delhi', 'mumbai', 'bengaluru'), {
 });
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 6 }));
 
-test('the computed minimum overlap of read and write quorums matches brute force', () => {
+test('the computed minimum overlap of read and write quorums matches brute force @prove', () => {
   forAll(1000, anyPlaces, anyLevel, anyLevel, fc.nat(), fc.nat(), (regions, w, r, at, at2) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
@@ -67,7 +67,7 @@ describe.each([
   ['five copies', 5, 5],
   ['three copies on five replicas', 5, 3],
 ])('%s: plain reads and writes during a partition', (_, replicas, n) => {
-  test('succeed exactly where the quorum arithmetic predicts', () => {
+  test('succeed exactly where the quorum arithmetic predicts @prove', () => {
     const members = Array.from({ length: replicas }, (_replica, replica) => replica);
     const sides = [members.slice(0, 2), members.slice(2)];
     const joined = groups(...sides);

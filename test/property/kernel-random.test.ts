@@ -88,7 +88,7 @@ test('a random draw depends on every part of its key and not on earlier draws', 
   expect(new Set([fresh, ...others]).size).toBe(others.length + 1);
 });
 
-test('draws for adjacent keys are uniform and independent', () => {
+test('draws for adjacent keys are uniform and independent @prove', () => {
   const draws = new KeyedRandom(1);
   const count = 40_000;
   const cells = new Array<number>(256).fill(0);

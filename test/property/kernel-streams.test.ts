@@ -171,7 +171,7 @@ test('a receiver’s crash drops all of its buffered messages', () => {
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['8000 1 gets m1000 from 0']);
 });
 
-test('under random loss, each message is delivered exactly once and in order', () => {
+test('under random loss, each message is delivered exactly once and in order @prove', () => {
   let lost = 0;
   for (let seed = 1; seed <= 200; seed++) {
     const drawn = (index: number, below: number): number => hashIntegers([seed, index]) % below;

@@ -113,7 +113,7 @@ function hasOrder(
   );
 }
 
-test('agrees with brute force on the strongest serializability level', () => {
+test('agrees with brute force on the strongest serializability level @prove', () => {
   const counts = new Map<string, number>();
   const someChanges = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 });
   forAll(

@@ -33,7 +33,7 @@ function played(planned: readonly Intervention[], settings: Run['settings'] = []
   return { balance: balances[0]!, causes: lost.map(({ cause }) => cause) };
 }
 
-test('the final balance reflects exactly the acknowledged payments not reported as lost', () => {
+test('the final balance reflects exactly the acknowledged payments not reported as lost @prove', () => {
   const ids = (all: readonly { id: string }[]) => fc.constantFrom(...all.map(({ id }) => id));
   // Use few distinct times, so that payments during the same partition conflict with or build on each other.
   const moment = fc

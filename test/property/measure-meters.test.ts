@@ -97,7 +97,7 @@ function summary(times: readonly number[]): LatencySummary {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  '%s: the metrics match a recount throughout the run',
+  '%s: the metrics match a recount throughout the run @prove',
   (mode) => {
     const { simulation, witness } = watched(mode);
     const bkcDown = ({ invokedAt }: OperationRecord): boolean =>
@@ -185,7 +185,7 @@ test('a partition causes divergence and pending hints, and the hints drain after
 });
 
 test.each(['cp', 'ap'] as const)(
-  '%s: each sample equals the metrics at its time, and sampling does not affect the run',
+  '%s: each sample equals the metrics at its time, and sampling does not affect the run @prove',
   (mode) => {
     const straight = watched(mode).simulation;
     straight.runUntil(41 * SECOND);
@@ -218,7 +218,7 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('metric samples stay bounded in number and evenly spaced, even after cloning', () => {
+test('metric samples stay bounded in number and evenly spaced, even after cloning @prove', () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
   forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
     const sampler = new Sampler();
@@ -277,7 +277,7 @@ test('the per-operation flags of a clone and its original are independent', () =
   expect(before).toEqual(snapshot);
 });
 
-test('sticky clients get read-your-writes and monotonic reads in every mode', () => {
+test('sticky clients get read-your-writes and monotonic reads in every mode @prove', () => {
   for (const mode of ['cp', 'ap', 'tunable'] as const) {
     const { simulation } = watched(mode);
     simulation.runUntil(60 * SECOND);

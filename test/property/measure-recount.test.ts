@@ -100,7 +100,7 @@ function expected(harness: MeasureHarness) {
   return { violations, verdict: checker.verdict(), stale: stale.length };
 }
 
-test('verdict, violations and freshness match a recount of the history', () => {
+test('verdict, violations and freshness match a recount of the history @prove', () => {
   let violated = 0;
   forAll(200, fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
     const harness = new MeasureHarness();
@@ -150,7 +150,7 @@ test('total, sticky and majority availability each count only their qualifying r
   });
 });
 
-test('a cloned measurer and its original evolve independently', () => {
+test('a cloned measurer and its original evolve independently @prove', () => {
   const actions = fc.array(fc.nat(100_000), { maxLength: 40, size: 'max' });
   forAll(100, actions, actions, actions, (before, after, elsewhere) => {
     const straight = new MeasureHarness();

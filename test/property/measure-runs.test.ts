@@ -73,7 +73,7 @@ function recount(simulation: Simulation) {
   };
 }
 
-test('metrics match a recount of the history under random faults', () => {
+test('metrics match a recount of the history under random faults @prove', () => {
   forAll(30, runs, (shape) => {
     const simulation = begin(shape);
     simulation.runUntil(9 * SECOND);
@@ -101,7 +101,7 @@ test('metrics match a recount of the history under random faults', () => {
   });
 });
 
-test('reading the metrics mid-run or continuing from a clone does not change the results', () => {
+test('reading the metrics mid-run or continuing from a clone does not change the results @prove', () => {
   forAll(10, runs, fc.integer({ min: 1, max: 8 * SECOND }), (shape, at) => {
     const straight = begin(shape);
     straight.runUntil(9 * SECOND);

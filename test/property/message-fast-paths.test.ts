@@ -14,7 +14,7 @@ const RUNS: readonly Run[] = [
 ];
 const UNTIL = 15_000_000;
 
-test('lazily computed routes equal eagerly planned ones', () => {
+test('lazily computed routes equal eagerly planned ones @prove', () => {
   const flown = (run: Run, watching: Parameters<typeof createSimulation>[1]): string[] => {
     const simulation = createSimulation(run, { measured: false, ...watching });
     const seen: string[] = [];
@@ -74,6 +74,6 @@ test.each([
   },
 );
 
-test('protocol.numbers is correct for all seven message kinds in random runs', () => {
+test('protocol.numbers is correct for all seven message kinds in random runs @prove', () => {
   expect(new Set(RUNS.flatMap((run) => checkNumbers(run, UNTIL))).size).toBe(7);
 });

@@ -331,7 +331,7 @@ test('under random cuts and heals, each message’s outcome matches the referenc
   });
 });
 
-test('on random networks with random cuts, every message is delivered or dropped on a contiguous route', () => {
+test('on random networks with random cuts, every message is delivered or dropped on a contiguous route @prove', () => {
   const cases = fc.record({
     extra: fc.array(fc.tuple(fc.nat(4), fc.nat(4), fc.integer({ min: 1, max: 9000 })), {
       maxLength: 6,

@@ -123,7 +123,7 @@ test.each([
 });
 
 test.each(BUILT_IN_SYSTEMS)(
-  'every text entry of the case study $scenario.name is used',
+  'every text entry of the case study $scenario.name is used @prove',
   async (record) => {
     const text = { en: await loadText(record.scenario.name, 'en') };
     const opened = openText(systemText({ ...record, text }));

@@ -68,7 +68,7 @@ test('a cloned queue is independent and yields the same events', () => {
   });
 });
 
-test('ties stay in insertion order over millions of events, as in a reference heap', () => {
+test('ties stay in insertion order over millions of events, as in a reference heap @prove', () => {
   const queue = new EventQueue();
   const slow = new TinyQueue<{ time: number; value: number }>(
     [],

@@ -62,7 +62,7 @@ const LEVELS = [
   [() => false, true],
 ] as const;
 
-test('reports the strongest isolation level for which brute force finds an order', () => {
+test('reports the strongest isolation level for which brute force finds an order @prove', () => {
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
   const found = new Set<number>();
   forAll(process.env['PROVE'] ? 30_000 : 3000, numbers, fc.boolean(), (ns, isUntimed) => {
@@ -87,7 +87,7 @@ test('reports the strongest isolation level for which brute force finds an order
   expect(found.size).toBe(LEVELS.length + 1);
 });
 
-test('the specialized search agrees with the general one on highly concurrent histories', () => {
+test('the specialized search agrees with the general one on highly concurrent histories @prove', () => {
   const verdicts = new Set<string>();
   const runs = process.env['PROVE'] ? 5000 : 300;
   forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
@@ -126,7 +126,7 @@ test('a serializable history stays serializable when shuffled and checked withou
 });
 
 test.each(JUDGED_MODELS)(
-  '%s: when keys are retired and replaced over time, search steps grow linearly with the history',
+  '%s: when keys are retired and replaced over time, search steps grow linearly with the history @prove',
   (model) => {
     const [few, many] = [2000, 20_000].map((events) => {
       const history = historyOf(model, {

@@ -25,21 +25,24 @@ const CASES: readonly Case[] = [
   ['a queue of equals', 'queue', (take) => (take(2) ? ['dequeue', null] : ['enqueue', take(2)])],
 ];
 
-test.each(CASES)('%s: the verdict and first violating event match the oracle', (_, model, asks) => {
-  const seen = { ok: 0, violated: 0 };
-  const shapes = fc.record({ lies: fc.constantFrom(0, 20), losses: fc.nat(3) });
-  forAll(RUNS, numbers, shapes, (ns, shape) => {
-    const history = recordedFrom(model as PlainModel, ns, { ...shape, operations: 9, asks });
-    const { init, events } = history;
-    const bad = events.findIndex(
-      (__, at) => !isLinearizablePlain(model as PlainModel, init, events.slice(0, at + 1)),
-    );
-    const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
-    expect([verdict, firstBad]).toEqual(bad < 0 ? ['ok', null] : ['violated', bad]);
-    seen[bad < 0 ? 'ok' : 'violated']++;
-  });
-  expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(RUNS / 50);
-});
+test.each(CASES)(
+  '%s: the verdict and first violating event match the oracle @prove',
+  (_, model, asks) => {
+    const seen = { ok: 0, violated: 0 };
+    const shapes = fc.record({ lies: fc.constantFrom(0, 20), losses: fc.nat(3) });
+    forAll(RUNS, numbers, shapes, (ns, shape) => {
+      const history = recordedFrom(model as PlainModel, ns, { ...shape, operations: 9, asks });
+      const { init, events } = history;
+      const bad = events.findIndex(
+        (__, at) => !isLinearizablePlain(model as PlainModel, init, events.slice(0, at + 1)),
+      );
+      const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
+      expect([verdict, firstBad]).toEqual(bad < 0 ? ['ok', null] : ['violated', bad]);
+      seen[bad < 0 ? 'ok' : 'violated']++;
+    });
+    expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(RUNS / 50);
+  },
+);
 
 test.each(CASES.slice(0, 2))(
   'a %s history with 20 clients is checked in under 100 search steps',

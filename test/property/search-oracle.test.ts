@@ -49,7 +49,7 @@ const judge = (history: RecordedHistory) =>
     ? judgeIsolation(history, { explained: false })
     : judgeLinearizable(history, { explained: false });
 
-test.each(MODELS)('%s: matches the oracle’s verdict on every prefix', (model) => {
+test.each(MODELS)('%s: matches the oracle’s verdict on every prefix @prove', (model) => {
   fc.assert(
     fc.property(numbers, shapes, (ns, shape) => {
       // Queue contents can be in any order, so the oracle is slow even for few operations.

@@ -196,7 +196,7 @@ test('base64url round-trips any bytes using only URL-safe characters', () => {
 });
 
 describe('a share link', () => {
-  test('round-trips any content exactly', () => {
+  test('round-trips any content exactly @prove', () => {
     forAll(200, link, (value) => {
       expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
     });
@@ -358,7 +358,7 @@ describe('decoding a corrupt link never throws', () => {
   });
 
   const DAMAGED = process.env['PROVE'] ? 10_000 : 1_000;
-  test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run`, () => {
+  test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run @prove`, () => {
     const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.#% é';
     const damage = fc.array(
       fc.record({

@@ -119,7 +119,7 @@ describe('the zoomed layout', () => {
     for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
 
-  test('scales nodes and links, while value labels and client markers keep their size and offset', () => {
+  test('scales nodes and links, while value labels and client markers keep their size and offset @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -158,7 +158,7 @@ describe('the zoomed layout', () => {
     });
   });
 
-  test('shows land exactly where the unzoomed map does', () => {
+  test('shows land exactly where the unzoomed map does @prove', () => {
     forAll(anyLayoutIndex, anyView, spot, (index, view, at) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -178,7 +178,7 @@ describe('the zoomed layout', () => {
 describe('a drag that cuts cables', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
-  test('crosses the same links at the same positions at any zoom', () => {
+  test('crosses the same links at the same positions at any zoom @prove', () => {
     forAll(300, anyLayoutIndex, anyView, line, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -209,7 +209,7 @@ describe('a drag that cuts cables', () => {
       })),
     );
 
-  test('cuts the same links at any zoom, unless an end of the drag snaps to a link', () => {
+  test('cuts the same links at any zoom, unless an end of the drag snaps to a link @prove', () => {
     forAll(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -233,37 +233,40 @@ describe('a drag that cuts cables', () => {
 });
 
 describe('partition shading', () => {
-  test.each([ISLAND, WEST])('covers the same land and sites at any zoom: %s', (...fibres) => {
-    const cut = new Set(fibres);
-    const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
-    const groups = connectedComponents(HOSTS, LAYOUTS[0]?.cables ?? [], cut).map((hosts, i) => ({
-      hosts,
-      pattern: ([1, 2, 3] as const)[i] ?? 3,
-    }));
-    for (const whole of LAYOUTS) {
-      const washes = washesOf(whole, groups, cutAt);
-      expect(zoomedWashes(washes, WHOLE, whole)).toBe(washes);
-      for (const k of [1.3, 2.5, CLOSEST]) {
-        for (const at of Object.values(whole.nodes)) {
-          const view = zoomedView(WHOLE, { x: at.x / whole.width, y: at.y / whole.height }, k);
-          const closer = zoomedLayout(whole, view);
-          const closerWashes = zoomedWashes(washes, view, closer);
-          for (const { land, pattern, area } of closerWashes.areas) {
-            // Each shaded area needs a landmass to be clipped to; otherwise it would fill the viewport.
-            const shape = closer.lands.find(({ id }) => id === land);
-            expect(shape).toBeDefined();
-            for (const host of shape?.hosts ?? []) {
-              const node = closer.nodes[host];
-              const own = groups.find((group) => group.hosts.includes(host))?.pattern;
-              if (!node || area === null) continue;
-              const covered = area.filter((ring) => insidePolygon(node, ring)).length % 2 === 1;
-              expect(covered).toBe(own === pattern);
+  test.each([ISLAND, WEST])(
+    'covers the same land and sites at any zoom: %s @prove',
+    (...fibres) => {
+      const cut = new Set(fibres);
+      const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
+      const groups = connectedComponents(HOSTS, LAYOUTS[0]?.cables ?? [], cut).map((hosts, i) => ({
+        hosts,
+        pattern: ([1, 2, 3] as const)[i] ?? 3,
+      }));
+      for (const whole of LAYOUTS) {
+        const washes = washesOf(whole, groups, cutAt);
+        expect(zoomedWashes(washes, WHOLE, whole)).toBe(washes);
+        for (const k of [1.3, 2.5, CLOSEST]) {
+          for (const at of Object.values(whole.nodes)) {
+            const view = zoomedView(WHOLE, { x: at.x / whole.width, y: at.y / whole.height }, k);
+            const closer = zoomedLayout(whole, view);
+            const closerWashes = zoomedWashes(washes, view, closer);
+            for (const { land, pattern, area } of closerWashes.areas) {
+              // Each shaded area needs a landmass to be clipped to; otherwise it would fill the viewport.
+              const shape = closer.lands.find(({ id }) => id === land);
+              expect(shape).toBeDefined();
+              for (const host of shape?.hosts ?? []) {
+                const node = closer.nodes[host];
+                const own = groups.find((group) => group.hosts.includes(host))?.pattern;
+                if (!node || area === null) continue;
+                const covered = area.filter((ring) => insidePolygon(node, ring)).length % 2 === 1;
+                expect(covered).toBe(own === pattern);
+              }
             }
           }
         }
       }
-    }
-  });
+    },
+  );
 });
 
 describe('partition labels', () => {
@@ -289,7 +292,7 @@ describe('partition labels', () => {
     return one;
   };
 
-  test('keep their size and follow their sites while the view moves', () => {
+  test('keep their size and follow their sites while the view moves @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);
       const closer = zoomedLayout(whole, view);
@@ -315,7 +318,7 @@ describe('partition labels', () => {
     });
   });
 
-  test('end up inside the viewport without overlapping once the view stops moving', () => {
+  test('end up inside the viewport without overlapping once the view stops moving @prove', () => {
     const button = { x: 280, y: 500, width: 100, height: 44 };
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);
@@ -354,7 +357,7 @@ describe('partition labels', () => {
 });
 
 describe('keyboard focus on a zoomed map', () => {
-  test('pans a value label into view from anywhere', () => {
+  test('pans a value label into view from anywhere @prove', () => {
     forAll(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);
@@ -368,7 +371,7 @@ describe('keyboard focus on a zoomed map', () => {
     });
   });
 
-  test('anchors a focused link’s action button on the visible part of the link', () => {
+  test('anchors a focused link’s action button on the visible part of the link @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);

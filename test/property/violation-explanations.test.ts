@@ -105,7 +105,7 @@ function expectTrue({ after, before }: OrderCycle, all: readonly OperationRecord
   expect(way.at(-1)).toBe(1);
 }
 
-test('explanations of random violations are true of their histories', () => {
+test('explanations of random violations are true of their histories @prove', () => {
   const told = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
   forAll(500, numbers, (ns) => {
@@ -217,7 +217,7 @@ test.each<[string, Mode]>([
   ['mumbai-island-cut', 'tunable'],
   ['india-dc-cut', 'ap'],
 ])(
-  'every violation in a run with background traffic has a true explanation: %s, %s',
+  'every violation in a run with background traffic has a true explanation: %s, %s @prove',
   (scenario, mode) => {
     const simulation: Simulation = simulated({ scenario, mode, seed: 3 }, 20_000_000);
     const { violations } = simulation.measures();

@@ -127,7 +127,7 @@ describe('a sequential consistency violation with no single cycle', () => {
     expect(proof!.blame).toBe(transactions.length - 1);
   });
 
-  test('is reported with a non-minimal proof if minimizing would take too long', () => {
+  test('is reported with a non-minimal proof if minimizing would take too long @prove', () => {
     const noise = Array.from({ length: 21 }, (_, i): WeakModelTransaction => {
       const access = { f: 'write', key: i < 3 ? 'x-go' : 'noise', value: 100 + i } as const;
       return { session: 100 + (i % 3), certain: true, accesses: [access] };

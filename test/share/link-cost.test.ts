@@ -69,7 +69,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding validates a shared scenario no more often with 18 extra runs than with none', () => {
+test('decoding validates a shared scenario no more often with 18 extra runs than with none @prove', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));

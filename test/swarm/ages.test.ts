@@ -31,12 +31,12 @@ const broken = (): (string | undefined)[] =>
     .filter((caught) => caught !== null)
     .map(({ promise }) => promise);
 
-test(`${SEEDS} random runs in which reads report their staleness violate no property`, () => {
+test(`${SEEDS} random runs in which reads report their staleness violate no property @prove`, () => {
   bug.on = false;
   expect(broken()).toEqual([]);
 });
 
-test('detects a restarted replica that forgets its undelivered writes', () => {
+test('detects a restarted replica that forgets its undelivered writes @prove', () => {
   bug.on = true;
   expect(broken()).toContain('no-older-than-told');
 });

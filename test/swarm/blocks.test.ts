@@ -24,7 +24,7 @@ test.each([
   ['bft', PROVE ? 10_000 : 25],
   ['longest-chain', PROVE ? 2000 : 15],
 ] as const)(
-  'random runs in mode %s violate no property for %i seeds',
+  'random runs in mode %s violate no property for %i seeds @prove',
   { timeout: 900_000 },
   (mode, count) => {
     const failures = seeds(count).flatMap((seed) => {
@@ -35,7 +35,7 @@ test.each([
   },
 );
 
-test('random BFT runs are valid, include up to f equivocating replicas, and sometimes need more than one round', () => {
+test('random BFT runs are valid, include up to f equivocating replicas, and sometimes need more than one round @prove', () => {
   const [kinds, sizes] = [new Set<string>(), new Set<string>()];
   for (const seed of seeds(15)) {
     const run = drawRun(seed, profileOf('bft'));

@@ -112,7 +112,7 @@ class Votes implements Observer {
   }
 }
 
-test('Raft: crashes lose no acknowledged write, and no replica votes twice in a term', () => {
+test('Raft: crashes lose no acknowledged write, and no replica votes twice in a term @prove', () => {
   let writes = 0;
   let votes = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
@@ -153,7 +153,7 @@ function missing(simulation: Simulation): number[] {
   });
 }
 
-test('Dynamo with a batch commit log: crashes lose no acknowledged write', () => {
+test('Dynamo with a batch commit log: crashes lose no acknowledged write @prove', () => {
   let writes = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
     const simulation = crashed(scenario('ap'), seed);
@@ -164,7 +164,7 @@ test('Dynamo with a batch commit log: crashes lose no acknowledged write', () =>
   expect(writes).toBeGreaterThan(RUNS * 50);
 });
 
-test('Dynamo with a periodic commit log: crashes lose writes, each reported with the cause crash', () => {
+test('Dynamo with a periodic commit log: crashes lose writes, each reported with the cause crash @prove', () => {
   let losses = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
     const simulation = crashed(scenario('ap', 'periodic'), seed);

@@ -87,21 +87,24 @@ test.each([
   { means: 'anti-entropy alone', given: { hintedHandoff: false }, crashes: true },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
   { means: 'hints alone', given: { antiEntropyInterval: 0 }, crashes: false },
-])('replicas converge on the newest write after healing, using $means', ({ given, crashes }) => {
-  for (const seed of SEEDS) {
-    const { nodes, owed } = runAndHeal(seed, given, crashes);
-    expect({ seed, owed }).toEqual({ seed, owed: NONE });
-    for (const key of KEYS) {
-      expect({ seed, key, ids: survivors(nodes, key) }).toEqual({
-        seed,
-        key,
-        ids: newestOnDisk(nodes, key),
-      });
+])(
+  'replicas converge on the newest write after healing, using $means @prove',
+  ({ given, crashes }) => {
+    for (const seed of SEEDS) {
+      const { nodes, owed } = runAndHeal(seed, given, crashes);
+      expect({ seed, owed }).toEqual({ seed, owed: NONE });
+      for (const key of KEYS) {
+        expect({ seed, key, ids: survivors(nodes, key) }).toEqual({
+          seed,
+          key,
+          ids: newestOnDisk(nodes, key),
+        });
+      }
     }
-  }
-});
+  },
+);
 
-test('detects a hint that is dropped before its owner acknowledges it', () => {
+test('detects a hint that is dropped before its owner acknowledges it @prove', () => {
   const owing = SEEDS.filter((seed) => {
     const given = { antiEntropyInterval: 0, bug: 'hint-dropped-before-ack' } as const;
     return runAndHeal(seed, given, false).owed.differing.length > 0;

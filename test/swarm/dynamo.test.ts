@@ -23,7 +23,7 @@ test.each<{ means: string; knobs: Knobs }>([
   },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
   { means: 'hints alone', knobs: { dynamo: { antiEntropyInterval: 0 }, crashes: false } },
-])(`replicas converge using $means in ${SEEDS} random runs with faults`, ({ knobs }) => {
+])(`replicas converge using $means in ${SEEDS} random runs with faults @prove`, ({ knobs }) => {
   const seen = { ok: 0, failed: 0, unknown: 0, lost: 0 };
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const simulation = runRandomDynamo(seed, knobs);
@@ -56,7 +56,7 @@ function metBy(record: OperationRecord): number | undefined {
   return record.op.f === 'read' ? record.seen?.id : record.id;
 }
 
-test('sticky clients with R = W = 1 get read-your-writes and monotonic reads without crashes', () => {
+test('sticky clients with R = W = 1 get read-your-writes and monotonic reads without crashes @prove', () => {
   let reads = 0;
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const simulation = runRandomDynamo(seed, { dynamo: { n: 5 }, crashes: false, level: 'ONE' });

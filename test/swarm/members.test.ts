@@ -23,13 +23,13 @@ const broken = (weather: Profile['weather']): number[] =>
     trySeed(seed, { ...PROFILE, weather }, 'members-change'),
   );
 
-test('the last requested membership eventually takes effect, with no change left incomplete', () => {
+test('the last requested membership eventually takes effect, with no change left incomplete @prove', () => {
   operator.ignored = false;
   expect(broken({})).toEqual([]);
   expect(broken({ crash: 0, pause: 0 })).toEqual([]);
 });
 
-test('detects a Raft that ignores membership requests', () => {
+test('detects a Raft that ignores membership requests @prove', () => {
   operator.ignored = true;
   expect(broken({ crash: 0, pause: 0 }).length).toBeGreaterThan(0);
 });

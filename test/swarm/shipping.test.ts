@@ -97,7 +97,7 @@ describe('with takeovers', () => {
       .size === 1;
 
   test(
-    'the reported lost writes are exactly the acknowledged payments missing from the final ledgers, and replicas converge',
+    'the reported lost writes are exactly the acknowledged payments missing from the final ledgers, and replicas converge @prove',
     () => {
       const totals = { lost: 0, runsWithLoss: 0, ofThoseBehindSnapshot: 0, splitBrains: 0 };
       for (const seed of SEEDS) {
@@ -186,7 +186,7 @@ describe('with transfers and no takeover', () => {
   }
 
   test(
-    'every property of Raft holds',
+    'every property of Raft holds @prove',
     () => {
       let handovers = 0;
       for (const seed of SEEDS) {
@@ -270,7 +270,7 @@ describe('with local reads, judged by the history alone', () => {
   });
 
   test(
-    'no read is staler than its bound or reported age, and reads within a session are monotonic',
+    'no read is staler than its bound or reported age, and reads within a session are monotonic @prove',
     () => {
       const totals = { reads: 0, staleReads: 0, withoutSessionWentBack: 0 };
       for (const seed of SEEDS) {

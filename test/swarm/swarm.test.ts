@@ -71,25 +71,25 @@ test.runIf(PROVE)(`${SEEDS} random runs violate no property`, () => {
   }
 });
 
-test(`${MERGED} random runs with CRDT lists, texts and counters violate no property`, () => {
+test(`${MERGED} random runs with CRDT lists, texts and counters violate no property @prove`, () => {
   for (let seed = 1; seed <= MERGED; seed++) {
     expect([seed, trySeed(seed, MERGING)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`${PAID} random runs with interbank payments conserve money and leave no payment pending`, () => {
+test(`${PAID} random runs with interbank payments conserve money and leave no payment pending @prove`, () => {
   for (let seed = 1; seed <= PAID; seed++) {
     expect([seed, trySeed(seed, PAYMENT_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`${SERIAL} random SERIAL runs are linearizable and answer every client once faults heal`, () => {
+test(`${SERIAL} random SERIAL runs are linearizable and answer every client once faults heal @prove`, () => {
   for (let seed = 1; seed <= SERIAL; seed++) {
     expect([seed, trySeed(seed, SERIAL_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test('random SERIAL runs are valid, have contention, and keep sending requests after faults heal', () => {
+test('random SERIAL runs are valid, have contention, and keep sending requests after faults heal @prove', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
     const run = drawRun(seed, SERIAL_PROFILE);
@@ -105,7 +105,7 @@ test('random SERIAL runs are valid, have contention, and keep sending requests a
   );
 });
 
-test('generated runs are valid and together cover every property', () => {
+test('generated runs are valid and together cover every property @prove', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;

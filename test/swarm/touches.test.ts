@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const SEEDS = process.env['PROVE'] ? 2000 : 6;
 const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 
-test(`${SEEDS} random runs with 200 single-message faults each violate no property`, () => {
+test(`${SEEDS} random runs with 200 single-message faults each violate no property @prove`, () => {
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
@@ -28,7 +28,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'without client retries, the bug %s is detected only with single-message faults',
+  'without client retries, the bug %s is detected only with single-message faults @prove',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

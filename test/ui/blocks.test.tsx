@@ -36,7 +36,7 @@ it('the blockchain view shows each side of a partition as a separate fork from t
   }
 });
 
-it('after a heal, the losing fork is briefly shown as discarded and the winner’s balance is not stale', () => {
+it('after a heal, the losing fork is briefly shown as discarded and the winner’s balance is not stale @prove', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
@@ -65,7 +65,7 @@ it('the blockchain view shows each mutually unreachable group of replicas separa
   expect([trunk.length, ...lanes.map(({ blocks }) => blocks[0]?.height)]).toEqual([1, 1, 1]);
 });
 
-it('the UI shows block heights, votes and undone payments, and the inspector shows a replica’s blocks and votes', async () => {
+it('the UI shows block heights, votes and undone payments, and the inspector shows a replica’s blocks and votes @prove', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house;
   const playTo = (seconds: number): void => {

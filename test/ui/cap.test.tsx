@@ -37,7 +37,7 @@ describe('the CAP explanation', () => {
     expect(verdictFor(card, 'Partition tolerance')).toBe('This run: no partition now.');
   });
 
-  it('reports lost availability under CP and lost consistency under AP', async () => {
+  it('reports lost availability under CP and lost consistency under AP @prove', async () => {
     const house = await played('cp');
     const { answered, closed } = house.state().slice.formal.total;
     expect([answered, closed]).toEqual([1, 2]);
@@ -63,7 +63,7 @@ describe('changing the mode', () => {
   const replayNoticeCount = (house: RenderedApp): number =>
     screen.queryAllByText(house.words.free.replaying, { ignore: '.caption *' }).length;
 
-  it('shows a replay notice until the user’s next intervention', async () => {
+  it('shows a replay notice until the user’s next intervention @prove', async () => {
     const house = await played('cp');
     expect(replayNoticeCount(house)).toBe(0);
     fireEvent.click(get.radio(/^AP/));
@@ -74,7 +74,7 @@ describe('changing the mode', () => {
     expect(replayNoticeCount(house)).toBe(0);
   });
 
-  it('shows no replay notice if there were no interventions', async () => {
+  it('shows no replay notice if there were no interventions @prove', async () => {
     const fresh = await played('cp', []);
     fireEvent.click(get.radio(/^AP/));
     fresh.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);
@@ -94,7 +94,7 @@ describe('“See why” on a client’s card', () => {
     );
   });
 
-  it('explains a failed payment by the number of reachable replicas', async () => {
+  it('explains a failed payment by the number of reachable replicas @prove', async () => {
     await played('cp');
     const phone = get.region(/^Asha’s phone/);
     click('Failed: See why', phone);

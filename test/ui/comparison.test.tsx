@@ -42,7 +42,7 @@ const barWidth = (n: number, label: string): number =>
       .width,
   );
 
-test('comparing during a partition shows which mode is available, linearizable and fastest', async () => {
+test('comparing during a partition shows which mode is available, linearizable and fastest @prove', async () => {
   const house = await renderApp({ free: true, traffic: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');
@@ -88,7 +88,7 @@ test('a compared run that is linearizable explains its lost writes @prove', asyn
   expect(verdict!.closest('.lane-group')).toHaveTextContent('No answer reveals the lost writes');
 });
 
-test('an intervention applies to all compared runs', async () => {
+test('an intervention applies to all compared runs @prove', async () => {
   const house = await compared();
   press('1');
   house.until(({ playhead }) => playhead > 4_000_000);
@@ -112,7 +112,7 @@ test('an intervention applies to all compared runs', async () => {
   system(2).getByRole('button', { name: /^Not linearizable/ });
 });
 
-test('each compared run shows a progress bar while it catches up', async () => {
+test('each compared run shows a progress bar while it catches up @prove', async () => {
   // Delays the worker messages of the other compared runs beyond the end of the test.
   const house = await compared({ besideFrames: 100_000 });
   const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
@@ -127,7 +127,7 @@ test('each compared run shows a progress bar while it catches up', async () => {
   }
 });
 
-test('three compared runs under traffic re-render at most five times a second', async () => {
+test('three compared runs under traffic re-render at most five times a second @prove', async () => {
   let commits = 0;
   const house = await compared({ onCommit: () => void commits++ });
   act(() => house.actions.refit('crowd.size', 12));
@@ -140,7 +140,7 @@ test('three compared runs under traffic re-render at most five times a second', 
   screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
 });
 
-test('each compared run has its own mode and dialogs', async () => {
+test('each compared run has its own mode and dialogs @prove', async () => {
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
   const { buttons, verdict } = house.words;
@@ -177,7 +177,7 @@ async function tunedComparison() {
   return house;
 }
 
-test('custom R and W apply only to the Tunable run, not to the compared AP run', async () => {
+test('custom R and W apply only to the Tunable run, not to the compared AP run @prove', async () => {
   const house = await tunedComparison();
   system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
   expect(system(3).getByRole('combobox')).toHaveValue('ap');
@@ -188,7 +188,7 @@ test('custom R and W apply only to the Tunable run, not to the compared AP run',
   });
 });
 
-test('custom R and W are restored in any compared run that is switched to Tunable', async () => {
+test('custom R and W are restored in any compared run that is switched to Tunable @prove', async () => {
   const house = await tunedComparison();
   const expectNumbersBack = (n: number, of: number): void => {
     const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
@@ -218,7 +218,7 @@ test('the comparison flags a run whose explicit R and W settings override its mo
   expect(system(1).queryByText(house.words.tunable.overrides)).toBeNull();
 });
 
-test('“Repair all” heals a fault that exists only in a compared run', async () => {
+test('“Repair all” heals a fault that exists only in a compared run @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   const { run } = house.state();
@@ -236,7 +236,7 @@ test('“Repair all” heals a fault that exists only in a compared run', async 
   expect(repair).toBeDisabled();
 });
 
-test('comparing two branches of one run describes how their interventions differ', async () => {
+test('comparing two branches of one run describes how their interventions differ @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');
@@ -250,7 +250,7 @@ test('comparing two branches of one run describes how their interventions differ
   await system(2, 2).findByText(/^Without the cut/);
 });
 
-test('in presenter view, each caption names the compared run that it describes', async () => {
+test('in presenter view, each caption names the compared run that it describes @prove', async () => {
   const house = await compared();
   const step = (key: string): void => {
     press(key);

@@ -41,7 +41,7 @@ function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
 }
 
-it('an overdraft on the scoreboard opens a list of the payments that caused it', async () => {
+it('an overdraft on the scoreboard opens a list of the payments that caused it @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -71,7 +71,7 @@ it('an overdraft on the scoreboard opens a list of the payments that caused it',
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('the dashboard reports a wallet as overdrawn once its replicas have merged, but not under CP', async () => {
+it('the dashboard reports a wallet as overdrawn once its replicas have merged, but not under CP @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -88,7 +88,7 @@ it('the dashboard reports a wallet as overdrawn once its replicas have merged, b
   await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
 
-it('the M key cycles through the case study’s strategy options', async () => {
+it('the M key cycles through the case study’s strategy options @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -107,7 +107,7 @@ it('the M key cycles through the case study’s strategy options', async () => {
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
 
-it('the panel with the stored id `bill` reconciles payments with balances', async () => {
+it('the panel with the stored id `bill` reconciles payments with balances @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   await user.click(get.radio(/^LWW/));
@@ -136,7 +136,7 @@ it('the panel with the stored id `bill` reconciles payments with balances', asyn
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('the UPI case study reports the money created with and without its bug, instead of linearizability', async () => {
+it('the UPI case study reports the money created with and without its bug, instead of linearizability @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -166,7 +166,7 @@ it('the UPI case study reports the money created with and without its bug, inste
   });
 });
 
-it('the values of a case study’s setting can be selected and compared side by side', async () => {
+it('the values of a case study’s setting can be selected and compared side by side @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   await user.click(get.button('Settings'));
@@ -183,7 +183,7 @@ it('the values of a case study’s setting can be selected and compared side by 
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('a case study offers its modes and a strategy in one row of controls, with N, R and W under Tunable', async () => {
+it('a case study offers its modes and a strategy in one row of controls, with N, R and W under Tunable @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
@@ -197,7 +197,7 @@ it('a case study offers its modes and a strategy in one row of controls, with N,
   }
 });
 
-it('a scenario that is not a case study still gets the mode selector and the ledger reconciliation', async () => {
+it('a scenario that is not a case study still gets the mode selector and the ledger reconciliation @prove', async () => {
   const {
     services,
     clients,
@@ -220,7 +220,7 @@ it('a scenario that is not a case study still gets the mode selector and the led
   expect(get.radio(/^AP/)).toBeChecked();
 });
 
-it('a renamed copy of a case study’s scenario inherits its controls and labels, but not its demos', async () => {
+it('a renamed copy of a case study’s scenario inherits its controls and labels, but not its demos @prove', async () => {
   const house = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
   await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }));
   await house.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());
@@ -230,7 +230,7 @@ it('a renamed copy of a case study’s scenario inherits its controls and labels
   expect(screen.queryByText('Show me')).toBeNull();
 });
 
-it('the network delay slider can be set to “No delay”', async () => {
+it('the network delay slider can be set to “No delay” @prove', async () => {
   const house = await openSystem('whatif');
   const delay = screen.getByRole('slider', { name: /^Delay/ });
   expect(delay).toHaveAttribute('aria-valuetext', '4G');
@@ -239,7 +239,7 @@ it('the network delay slider can be set to “No delay”', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study offers its own payment amounts, and editing the cost per refusal updates the total', async () => {
+it('a case study offers its own payment amounts, and editing the cost per refusal updates the total @prove', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

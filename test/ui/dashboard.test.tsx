@@ -88,7 +88,7 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'under %s, the metrics match simulate --json and the comparison lines match the run under %s',
+    'under %s, the metrics match simulate --json and the comparison lines match the run under %s @prove',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -135,7 +135,7 @@ describe.each([
   );
 });
 
-test('after a partition heals, the dashboard restarts its availability count', async () => {
+test('after a partition heals, the dashboard restarts its availability count @prove', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
     { kind: 'heal', at: ms(4000), fibres: ISLAND },
@@ -159,7 +159,7 @@ test('a low availability figure says that it counts the answered requests @prove
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
 });
 
-test('the availability status reflects a crash at once, while the percentage covers the whole run', async () => {
+test('the availability status reflects a crash at once, while the percentage covers the whole run @prove', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',
     at: ms(20_000),
@@ -184,7 +184,7 @@ test('under batched log shipping, the dashboard compares no other mode and notes
   expect(otherFigure('Consistency')).toBe('Local reads may be stale');
 });
 
-test('the latency row notes when writes no longer succeed', async () => {
+test('the latency row notes when writes no longer succeed @prove', async () => {
   const settings = [
     ...TRAFFIC,
     { path: 'services.main.read', value: 1 },
@@ -205,7 +205,7 @@ test('during a replay, the dashboard uses the replayed scenario instead of the p
   expect(document.querySelector('.live-shares')).toHaveTextContent(/Delhi.*Mumbai and Bengaluru/);
 });
 
-test('after a switch to CP, the caption stops explaining earlier AP violations', async () => {
+test('after a switch to CP, the caption stops explaining earlier AP violations @prove', async () => {
   const interventions: Intervention[] = [
     { kind: 'switch', at: ms(6000), service: 'main', mode: 'cp' },
   ];
@@ -227,7 +227,7 @@ test.each([
   expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
 });
 
-test('clicking a number on the dashboard lists exactly the operations that it counts', async () => {
+test('clicking a number on the dashboard lists exactly the operations that it counts @prove', async () => {
   const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
   const { availability, consistency } = await simulated(house);
   const opened = (name: RegExp): number => {
@@ -244,7 +244,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
 });
 
-test('the dashboard explains a violation caused by the user in preference to earlier background ones', async () => {
+test('the dashboard explains a violation caused by the user in preference to earlier background ones @prove', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
@@ -258,12 +258,15 @@ test.each([
   ['cp', /^Every replica can reach every other/],
   ['ap', /^No partition, yet new violations: replication lags/],
   ['tunable', /^No partition, yet new violations: a quorum is not a lock/],
-] as const)('without a partition, the caption under %s matches %s', async (mode, caption) => {
-  await pausedAt(8000, { mode });
-  expect(document.querySelector('.caption')).toHaveTextContent(caption);
-});
+] as const)(
+  'without a partition, the caption under %s matches %s @prove',
+  async (mode, caption) => {
+    await pausedAt(8000, { mode });
+    expect(document.querySelector('.caption')).toHaveTextContent(caption);
+  },
+);
 
-test('clicking a chart seeks to that time without rescaling the time axis', async () => {
+test('clicking a chart seeks to that time without rescaling the time axis @prove', async () => {
   const house = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
   const chart = within(row('Latency')).getByRole('img');
   vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
@@ -277,7 +280,7 @@ test('clicking a chart seeks to that time without rescaling the time axis', asyn
   }
 });
 
-test('one checkbox hides the other mode in both the charts and their table', async () => {
+test('one checkbox hides the other mode in both the charts and their table @prove', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   click('Table');
   const panel = await find.dialog('The charts as a table');
@@ -293,7 +296,7 @@ test('one checkbox hides the other mode in both the charts and their table', asy
   expect(document.querySelector(DASHED)).toBeNull();
 });
 
-test('under Tunable, the dashboard sets N, R and W inline and shows whether quorums overlap', async () => {
+test('under Tunable, the dashboard sets N, R and W inline and shows whether quorums overlap @prove', async () => {
   const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
     const select = screen.getByRole('combobox', { name: new RegExp(`^${letter} ?:`) });
@@ -323,7 +326,7 @@ test('the dashboard shows no comparison with another mode if the run’s timelin
   expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
 });
 
-test('the lagging-replicas chart counts only the replicas of the service being viewed', () => {
+test('the lagging-replicas chart counts only the replicas of the service being viewed @prove', () => {
   const simulation = createSimulation(runOf({ scenario: 'merging' }));
   simulation.runUntil(ms(14_000));
   const metrics = measureMetrics(simulation);

@@ -37,7 +37,7 @@ async function open(system: string, panel: string) {
   return { house, actions, panel: await find.dialog(panel) };
 }
 
-it('switching off an operator decision in a scenario’s timeline recomputes the outcome', async () => {
+it('switching off an operator decision in a scenario’s timeline recomputes the outcome @prove', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
@@ -60,7 +60,7 @@ it('switching off an operator decision in a scenario’s timeline recomputes the
   await find.button('Take back: Switch orders to AP');
 });
 
-it('rescheduling an operator decision in a scenario’s timeline replays the run with the new time', async () => {
+it('rescheduling an operator decision in a scenario’s timeline replays the run with the new time @prove', async () => {
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   const chosen = { path: 'strategy', value: 'stay' };
   actions.tune([chosen]);
@@ -92,7 +92,7 @@ it('rescheduling an operator decision in a scenario’s timeline replays the run
   expect(house.state().run.settings).toEqual(moved);
 });
 
-it('the Decisions panel lists the operator decisions of a scenario file that is not a case study', async () => {
+it('the Decisions panel lists the operator decisions of a scenario file that is not a case study @prove', async () => {
   const house = await renderApp({ free: true });
   const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
   const timeline = [
@@ -111,7 +111,7 @@ it('the Decisions panel lists the operator decisions of a scenario file that is 
   await find.button(/^Restore: /);
 });
 
-it('the strategy comparison grid is measured cell by cell, and can be stopped and resumed', async () => {
+it('the strategy comparison grid is measured cell by cell, and can be stopped and resumed @prove', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('whatif', 'Compare all');
   const table = within(within(panel).getByRole('table'));
@@ -152,7 +152,7 @@ it('the strategy comparison grid is measured cell by cell, and can be stopped an
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('a strategy grid cell’s pass condition can refer to a metric that the cell does not display', async () => {
+it('a strategy grid cell’s pass condition can refer to a metric that the cell does not display @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -11,7 +11,7 @@ import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness
 import { renderApp } from './render-app.tsx';
 import { change, click, get } from './user.ts';
 
-it('after a scenario has been run, the editor shows the run’s current settings and interventions', async () => {
+it('after a scenario has been run, the editor shows the run’s current settings and interventions @prove', async () => {
   const { house, panel, field, draft } = await renderEditor();
   change(field(en.begin.label), 'cities');
   click(en.begin.open, panel);
@@ -97,7 +97,7 @@ const withInvalidFields = (scenario: Scenario, what: 'number' | 'string'): strin
   });
 
 it.each(['number', 'string'] as const)(
-  'the editor renders and flags the fields when every %s is invalid',
+  'the editor renders and flags the fields when every %s is invalid @prove',
   async (what) => {
     const house = await renderApp({ free: true });
     const plain: Scenario = { ...RICH, invariants: [] };

@@ -15,7 +15,7 @@ import { RICH } from '../links/rich.ts';
 import { renderEditor, unfold } from './editor-harness.tsx';
 import { change, click, get } from './user.ts';
 
-it('a new intervention of each kind is valid in every scenario that supports the kind', () => {
+it('a new intervention of each kind is valid in every scenario that supports the kind @prove', () => {
   // upi-evening is skipped: it is just `upi` plus background traffic.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
@@ -47,7 +47,7 @@ it('suggested timeline entries alternate between a partition and its repair', ()
   }
 });
 
-it('every intervention kind can be selected in the timeline, and each selection can be undone', async () => {
+it('every intervention kind can be selected in the timeline, and each selection can be undone @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);
@@ -83,7 +83,7 @@ it('a forced takeover’s delay can be set and cleared, and a leadership transfe
   expect(within(panel).queryByLabelText(en.fields.opensAfter)).toBeNull();
 });
 
-it('typing in one field is a single undo step', async () => {
+it('typing in one field is a single undo step @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.whole);
   const delay = field(en.fields.detectionDelay);
@@ -99,7 +99,7 @@ it('typing in one field is a single undo step', async () => {
   expect(run).toHaveProperty('disabled', false);
 });
 
-it('a client can be switched between manual control and an automatic workload', async () => {
+it('a client can be switched between manual control and an automatic workload @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.clients);
   unfold(panel, 'Asha');
@@ -120,7 +120,7 @@ it('a client can be switched between manual control and an automatic workload', 
   expect(draft().clients).toEqual(before.clients);
 });
 
-it('a host’s clock offset and disk latency can be set and cleared', async () => {
+it('a host’s clock offset and disk latency can be set and cleared @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.hosts);
   unfold(panel, 'BKC');
@@ -137,7 +137,7 @@ it('a host’s clock offset and disk latency can be set and cleared', async () =
   expect(draft().hosts[2]).toEqual({ id: 'bkc', site: 'bkc' });
 });
 
-it('a link accepts each latency distribution and shows its p50 and p99', async () => {
+it('a link accepts each latency distribution and shows its p50 and p99 @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -169,7 +169,7 @@ it('a link accepts each latency distribution and shows its p50 and p99', async (
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('a named cut can be added, renamed, given other links and given names for its sides', async () => {
+it('a named cut can be added, renamed, given other links and given names for its sides @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.cuts);
   click(en.add.cut, panel);
@@ -193,7 +193,7 @@ it('a named cut can be added, renamed, given other links and given names for its
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('a duplicate name stays pending in its field and is applied once the name is free', async () => {
+it('a duplicate name stays pending in its field and is applied once the name is free @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -241,7 +241,7 @@ it('clicking a validation error expands its section and focuses the field', asyn
   expect(duration).toHaveValue(-1);
 });
 
-it('removing a site reports the dependent items that were removed with it', async () => {
+it('removing a site reports the dependent items that were removed with it @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, 'Vashi');
   const remove = en.remove({ what: en.things.sites({ name: 'Vashi' }) });
@@ -293,7 +293,7 @@ it('shows a file-open error next to the draft’s status until the next edit', a
   expect(within(panel).queryByRole('alert')).toBeNull();
 });
 
-it('a timeline request offers only the operations and fields that its key’s datatype supports', async () => {
+it('a timeline request offers only the operations and fields that its key’s datatype supports @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   const { timeline, ...merging } = MERGING;
   const item = timeline.find((each) => each.kind === 'invoke')!;
@@ -330,7 +330,7 @@ it('a timeline request offers only the operations and fields that its key’s da
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('the editor labels counters of likes and seats without wallet or rupee wording', async () => {
+it('the editor labels counters of likes and seats without wallet or rupee wording @prove', async () => {
   const { panel, editor, field } = await renderEditor();
   const fan = MERGING.clients.findIndex(({ id }) => id.startsWith('fan'));
   act(() => editor.edit(null, () => ({ ...MERGING, timeline: [] })));

@@ -111,7 +111,7 @@ const CASES: readonly Case[] = [
 
 describe('injecting a fault', () => {
   it.each(CASES)(
-    'announces the fault and supports undo and redo: $done',
+    'announces the fault and supports undo and redo: $done @prove',
     async ({ part, deed: inject, done, nothing, undone }) => {
       const { house, panel } = await opened();
       expect(faults(house)).toEqual(NO_FAULTS);
@@ -132,7 +132,7 @@ describe('injecting a fault', () => {
     },
   );
 
-  it('a crashed leader stays selected in the panel so that it can be restarted', async () => {
+  it('a crashed leader stays selected in the panel so that it can be restarted @prove', async () => {
     const { house, panel } = await opened();
     click('Restart', panel);
     await house.expectAnnounced('BKC has not crashed: nothing to restart.');
@@ -160,7 +160,7 @@ describe('injecting a fault', () => {
 });
 
 describe('the reachability grid', () => {
-  it('toggles blocks by cell, row and column, and supports arrow-key navigation', async () => {
+  it('toggles blocks by cell, row and column, and supports arrow-key navigation @prove', async () => {
     const { house, panel } = await opened();
     click('Reachability', panel);
     const grid = get.table('Who can reach whom', panel);
@@ -184,7 +184,7 @@ describe('the reachability grid', () => {
     await house.expectAnnounced('Messages to Vashi are blocked now.');
   });
 
-  it('labels pairs that have no route or include a paused replica', async () => {
+  it('labels pairs that have no route or include a paused replica @prove', async () => {
     const { house, panel } = await opened();
     click('Reachability', panel);
     house.actions.cut(['mahim-causeway', 'dadar-sion-rail', 'harbour']);
@@ -197,7 +197,7 @@ describe('the reachability grid', () => {
   });
 });
 
-it('the link table includes the extra packet loss from a storm fault', async () => {
+it('the link table includes the extra packet loss from a storm fault @prove', async () => {
   const { house, panel } = await opened();
   click('A cable', panel);
   const cells = (): (string | null)[] => {
@@ -218,7 +218,7 @@ it('the link table includes the extra packet loss from a storm fault', async () 
   expect(now).toHaveTextContent(/Coast road is in a storm · \d/);
 });
 
-it('a share link encodes every kind of fault and replays to the same trace hash', async () => {
+it('a share link encodes every kind of fault and replays to the same trace hash @prove', async () => {
   const { house } = await opened();
   const { actions } = house;
   const interventions = [
@@ -253,7 +253,7 @@ it('a share link encodes every kind of fault and replays to the same trace hash'
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-it('the fault panel can transfer leadership and force a takeover, and the map’s labels show the result', async () => {
+it('the fault panel can transfer leadership and force a takeover, and the map’s labels show the result @prove', async () => {
   const { house, panel } = await opened();
   const leader = () => house.state().slice.leader;
   house.until(() => leader() !== null);

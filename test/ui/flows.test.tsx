@@ -41,7 +41,7 @@ const tag = (name: string | RegExp) => screen.findByRole('img', { name });
 const trailOf = ({ slice }: ReturnType<RenderedApp['state']>, client = 'meera') =>
   slice.flows?.trails[client];
 
-it('a payment made during a partition shows as Pending and ends as paid', async () => {
+it('a payment made during a partition shows as Pending and ends as paid @prove', async () => {
   const house = await openUpi();
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
@@ -74,7 +74,7 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('the payment view shows a credit whose reply was lost, and the money created by refunding on timeout', async () => {
+it('the payment view shows a credit whose reply was lost, and the money created by refunding on timeout @prove', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -98,7 +98,7 @@ it('the payment view shows a credit whose reply was lost, and the money created 
   expect(panel).toHaveTextContent('may pay the same rupees twice');
 });
 
-it('a client’s Pay button sends the chosen amount to the chosen payee', async () => {
+it('a client’s Pay button sends the chosen amount to the chosen payee @prove', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   await user.selectOptions(
@@ -115,7 +115,7 @@ it('a client’s Pay button sends the chosen amount to the chosen payee', async 
   expect(calls()).toEqual(['debit ₹9,000 Mumbai bank declined']);
 });
 
-it('an open circuit breaker is marked on the map and reported to the payer', async () => {
+it('an open circuit breaker is marked on the map and reported to the payer @prove', async () => {
   const house = await openUpi();
   const path = 'services.switch.raft.breaker';
   house.actions.tune([
@@ -143,7 +143,7 @@ it('an open circuit breaker is marked on the map and reported to the payer', asy
 });
 
 it.each(['hi-Latn', 'hi'] as const)(
-  'the payment view names each of a payment’s service calls in %s',
+  'the payment view names each of a payment’s service calls in %s @prove',
   async (language) => {
     const house = await open('upi', language);
     press('q');
@@ -156,7 +156,7 @@ it.each(['hi-Latn', 'hi'] as const)(
   },
 );
 
-it('displays a user-defined multi-step transaction with its own call and stage names', async () => {
+it('displays a user-defined multi-step transaction with its own call and stage names @prove', async () => {
   const errors = vi.spyOn(console, 'error');
   const flow = {
     request: 'pay',
@@ -200,7 +200,7 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   expect(errors).not.toHaveBeenCalled();
 });
 
-it('the UI shows how much each city has contributed to a merged wallet', async () => {
+it('the UI shows how much each city has contributed to a merged wallet @prove', async () => {
   const house = await open('paytm');
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
@@ -219,7 +219,7 @@ it('the UI shows how much each city has contributed to a merged wallet', async (
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view draws all planned steps, with a lost compensation under the step that it compensates', async () => {
+it('the saga view draws all planned steps, with a lost compensation under the step that it compensates @prove', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

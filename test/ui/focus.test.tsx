@@ -12,7 +12,7 @@ async function openSystem(name: string): Promise<RenderedApp> {
   return house;
 }
 
-test('the trains scenario offers look-up and announce actions and no payment wording', async () => {
+test('the trains scenario offers look-up and announce actions and no payment wording @prove', async () => {
   const house = await openSystem('trains');
   const announce = await find.button(/^Announcer: Announce 11/);
   expect(get.button('Kabir: Look up')).toBeVisible();
@@ -25,7 +25,7 @@ test('the trains scenario offers look-up and announce actions and no payment wor
   expect(document.body.textContent).not.toMatch(/₹|balance/);
 });
 
-test('viewing another service shows its clients without changing the run', async () => {
+test('viewing another service shows its clients without changing the run @prove', async () => {
   const house = await openSystem('merging');
   const seats = await screen.findByRole<HTMLOptionElement>('option', { name: 'Seats' });
   const { run } = house.state();
@@ -39,7 +39,7 @@ test('viewing another service shows its clients without changing the run', async
   await house.eventually(() => expect(modes()).toEqual(['ap', 'cp']));
 });
 
-test('the mode selector and quorum settings apply to the service being viewed', async () => {
+test('the mode selector and quorum settings apply to the service being viewed @prove', async () => {
   const house = await openSystem('merging');
   act(() => house.actions.lookAt({ service: 'shared', key: 'list' }));
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
@@ -54,7 +54,7 @@ test('the mode selector and quorum settings apply to the service being viewed', 
   await house.eventually(() => expect(modes()).toEqual(['ap', 'tunable']));
 });
 
-test('CRDT data is judged by convergence instead of linearizability', async () => {
+test('CRDT data is judged by convergence instead of linearizability @prove', async () => {
   const house = await openSystem('merging');
   await find.button('Sunita: Like');
   house.until(({ slice }) => slice.operations.length > 20);

@@ -56,7 +56,7 @@ async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   return panel;
 }
 
-it('opens the gallery by keyboard and loads the chosen case study', async () => {
+it('opens the gallery by keyboard and loads the chosen case study @prove', async () => {
   const user = userEvent.setup();
   const house = await renderApp({ free: true });
   screen.getByRole('link', { name: 'Systems' }).focus();
@@ -70,7 +70,7 @@ it('opens the gallery by keyboard and loads the chosen case study', async () => 
   expect(await find.button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
 });
 
-it('a case study offers one demo at a time, each ending with a link to the next', async () => {
+it('a case study offers one demo at a time, each ending with a link to the next @prove', async () => {
   const house = await opened('trains');
   for (const id of ['guess', 'say-how-old']) {
     await userEvent.click(await find.button(says.nextTry));
@@ -86,7 +86,7 @@ it('a case study offers one demo at a time, each ending with a link to the next'
   expect(house.state().panel).toBe('systems');
 });
 
-it('the trains case study’s “wait” demo counts unanswered reads', async () => {
+it('the trains case study’s “wait” demo counts unanswered reads @prove', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
@@ -108,7 +108,7 @@ it('the trains case study’s “wait” demo counts unanswered reads', async ()
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
-it('common claims about a case study’s system are shown next to the run’s measurements', async () => {
+it('common claims about a case study’s system are shown next to the run’s measurements @prove', async () => {
   const panel = await soFar(await opened('trains'), /^So far nobody has read a board/);
   const row = within(panel)
     .getByText(/^“A partition is a machine that fails/)
@@ -119,7 +119,7 @@ it('common claims about a case study’s system are shown next to the run’s me
   expect(row).toHaveTextContent(/Partitioned so far: 0\sms\.$/);
 });
 
-it('undo reverts an intervention made after a demo before reverting the demo', async () => {
+it('undo reverts an intervention made after a demo before reverting the demo @prove', async () => {
   const house = await opened('trains');
   const { run } = await show(house, 'wait');
   house.actions.repairAll();
@@ -131,7 +131,7 @@ it('undo reverts an intervention made after a demo before reverting the demo', a
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
-it('the trains case study’s “guess” demo stays available and counts stale reads', async () => {
+it('the trains case study’s “guess” demo stays available and counts stale reads @prove', async () => {
   const house = await opened('trains');
   const { slice, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
@@ -140,7 +140,7 @@ it('the trains case study’s “guess” demo stays available and counts stale 
   expect(caption()).toMatch(/^The minority side stayed available: .* [1-9]\d* of them stale\.$/);
 });
 
-it('the bounded-staleness demo reports a read’s age, then refuses reads that are too stale', async () => {
+it('the bounded-staleness demo reports a read’s age, then refuses reads that are too stale @prove', async () => {
   const house = await opened('trains');
   const { slice } = await show(house, 'say-how-old');
   const [told, silent] = slice.operations.filter(({ byHand }) => byHand);
@@ -157,7 +157,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('the trains case study’s “control” demo serves reads while all writes fail', async () => {
+it('the trains case study’s “control” demo serves reads while all writes fail @prove', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -176,7 +176,7 @@ it('the trains case study’s “control” demo serves reads while all writes f
   await soFar(house, /^The minority side was unavailable/);
 });
 
-it('a demo’s caption shows an outcome only after the reply has arrived', async () => {
+it('a demo’s caption shows an outcome only after the reply has arrived @prove', async () => {
   const house = await opened('trains');
   const refused = trains['try.wait.1'];
   const byHand = () => house.state().slice.operations.find((one) => one.byHand);
@@ -196,7 +196,7 @@ it('a demo’s caption shows an outcome only after the reply has arrived', async
   });
 });
 
-it('the seats demo sells the same seats to three buyers', async () => {
+it('the seats demo sells the same seats to three buyers @prove', async () => {
   const house = await opened('merging');
   await show(house, 'seats');
   const { phones } = house.state().slice;
@@ -205,13 +205,13 @@ it('the seats demo sells the same seats to three buyers', async () => {
   expect(caption()).toMatch(/^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });
 
-it('a client’s Pay button defaults to the payee that the demo has just paid', async () => {
+it('a client’s Pay button defaults to the payee that the demo has just paid @prove', async () => {
   const house = await opened('upi');
   await show(house, 'returned');
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('the delivery view shows the position’s lag, its jump backwards, and no position after a refused read', async () => {
+it('the delivery view shows the position’s lag, its jump backwards, and no position after a refused read @prove', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;

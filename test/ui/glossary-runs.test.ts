@@ -255,8 +255,11 @@ describe('glossary example runs', () => {
     expect(GLOSSARY_TERMS.filter((term) => !ENTRIES[term][2])).toEqual(['rpo', 'rto']);
   });
 
-  it.each(Object.entries(CHECKS))('the example for %s demonstrates that term', (term, check) => {
-    expect.hasAssertions();
-    check(shownBy(open(term as Term)));
-  });
+  it.each(Object.entries(CHECKS))(
+    'the example for %s demonstrates that term @prove',
+    (term, check) => {
+      expect.hasAssertions();
+      check(shownBy(open(term as Term)));
+    },
+  );
 });

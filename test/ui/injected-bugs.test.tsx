@@ -25,7 +25,7 @@ const findBanner = (): HTMLElement | null =>
   screen.queryByRole('complementary', { name: says.frame });
 const settings = (house: RenderedApp) => house.state().run.settings;
 
-it('the bug panel describes every applicable bug, listing the current protocol’s bugs first', async () => {
+it('the bug panel describes every applicable bug, listing the current protocol’s bugs first @prove', async () => {
   const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
   // This scenario cannot have datatype-specific or Tendermint bugs.
@@ -72,7 +72,7 @@ it('an injected bug shows a banner from which it can be removed', async () => {
   expect(findBanner()).toBeNull();
 });
 
-it('injecting another protocol’s bug switches to that protocol’s mode', async () => {
+it('injecting another protocol’s bug switches to that protocol’s mode @prove', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, OLDER_WINS));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -83,7 +83,7 @@ it('injecting another protocol’s bug switches to that protocol’s mode', asyn
   expect(findBanner()).toBeNull();
 });
 
-it('injecting a Paxos bug enables SERIAL, and the UI no longer claims linearizability', async () => {
+it('injecting a Paxos bug enables SERIAL, and the UI no longer claims linearizability @prove', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -100,7 +100,7 @@ it('injecting a Paxos bug enables SERIAL, and the UI no longer claims linearizab
   await screen.findByText('Paxos: linearizable');
 });
 
-it('the injected-bug banner reports and removes a bug in a compared run', async () => {
+it('the injected-bug banner reports and removes a bug in a compared run @prove', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;
   house.settle();
@@ -117,7 +117,7 @@ it('the injected-bug banner reports and removes a bug in a compared run', async 
   expect(store.getState().run.settings).toEqual([]);
 });
 
-it('the injected-bug banner removes a bug that is set in an opened scenario file', async () => {
+it('the injected-bug banner removes a bug that is set in an opened scenario file @prove', async () => {
   const house = await renderApp({ free: true });
   const mumbai = structuredClone(builtIn('mumbai')!);
   mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
@@ -144,7 +144,7 @@ it('starting the guided intro clears injected bugs', async () => {
   }
 });
 
-it('the bug search opens a failing random run and pauses at its violation', async () => {
+it('the bug search opens a failing random run and pauses at its violation @prove', async () => {
   const house = await renderApp({ free: true });
   const { app } = house.theatre;
   const heard: FromTrial[] = [];

@@ -33,7 +33,7 @@ describe('after a button is clicked with a pointer', () => {
     expect(house.state().playing).toBe(false);
   });
 
-  it('Enter advances the guided intro regardless of which button was clicked', async () => {
+  it('Enter advances the guided intro regardless of which button was clicked @prove', async () => {
     const house = await renderApp();
     house.until(({ asked }) => asked === 'cut');
     const user = userEvent.setup();
@@ -57,7 +57,7 @@ describe('after a button is clicked with a pointer', () => {
   });
 });
 
-it('Space activates a control focused by keyboard instead of toggling playback', async () => {
+it('Space activates a control focused by keyboard instead of toggling playback @prove', async () => {
   const house = await renderFreePlay();
   const user = userEvent.setup();
   await user.click(button('Ravi: check the balance'));

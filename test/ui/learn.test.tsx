@@ -16,7 +16,7 @@ function forbidden(): never {
 describe('the beginner’s sequence of lessons', () => {
   const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
 
-  it('resumes at the first unfinished lesson', async () => {
+  it('resumes at the first unfinished lesson @prove', async () => {
     const { app, now, settle, start } = await renderLessonApp();
     await start(first, lastStepOf(first));
     await start(second);
@@ -41,7 +41,7 @@ describe('the beginner’s sequence of lessons', () => {
   it.each([
     ['Try the interview questions', { panel: 'interview', lesson: { of: 'likes' } }],
     [/^Next lesson/, { panel: null, lesson: { of: 'boards', step: 0 } }],
-  ])('ends with a recap that offers the action %s', async (name, then) => {
+  ])('ends with a recap that offers the action %s @prove', async (name, then) => {
     const { house, settle, start } = await renderLessonApp();
     await start(third, lastStepOf(third));
     click('Recap');

@@ -15,7 +15,7 @@ describe('a lesson figure', () => {
     return screen.getByRole('figure');
   };
 
-  it('appears only after the answer to the prediction question is revealed', async () => {
+  it('appears only after the answer to the prediction question is revealed @prove', async () => {
     const rows = within(await reveal('lock', 2)).getAllByRole('rowheader');
     expect(textsOf(rows)).toEqual([
       'Asha reads ₹600',
@@ -26,7 +26,7 @@ describe('a lesson figure', () => {
     expect(screen.queryByText(/no read has returned the stale value/)).toBeNull();
   });
 
-  it('marks the events that are identical in the two executions that it compares', async () => {
+  it('marks the events that are identical in the two executions that it compares @prove', async () => {
     const figure = await reveal('beat', 3);
     expect(figure).toHaveTextContent(/World 1.*Mumbai ₹100.*Delhi ₹500.*stale.*World 2/);
     const marks = within(figure).getAllByText('the same');

@@ -31,7 +31,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
   );
 
   it.each(cases)(
-    'shows the right text at every step of $id in $language',
+    'shows the right text at every step of $id in $language @prove',
     async ({ lesson, language }) => {
       const { house, now, settle, skip, start, says } = await renderLessonApp({ language });
       const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
@@ -71,7 +71,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
 });
 
 describe('a lesson’s prediction question', () => {
-  it('can be answered by keyboard, and is checked against 20 seeds', async () => {
+  it('can be answered by keyboard, and is checked against 20 seeds @prove', async () => {
     const { house, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('blocks user interventions with a notice until the lesson is left', async () => {
+  it('blocks user interventions with a notice until the lesson is left @prove', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
@@ -105,7 +105,7 @@ describe('a lesson’s prediction question', () => {
 });
 
 describe('a lesson exercise', () => {
-  it('is solved by the user’s interventions and becomes unsolved after undo', async () => {
+  it('is solved by the user’s interventions and becomes unsolved after undo @prove', async () => {
     const { settle, start } = await renderLessonApp();
     await start(builtInLesson('refuse')!, 4);
     const line = () => screen.getByRole('listitem').textContent;
@@ -123,7 +123,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('re-checks a solution opened from a link and rejects one that changes the seed', async () => {
+  it('re-checks a solution opened from a link and rejects one that changes the seed @prove', async () => {
     const { app, now, settle, says } = await renderLessonApp({
       fragment: solutions['pending twice'],
     });
@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('that is unsolvable counts as complete once all settings have been tried', async () => {
+  it('that is unsolvable counts as complete once all settings have been tried @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -188,7 +188,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('in the “beat the theorem” lesson shows which property each pair of replies loses', async () => {
+  it('in the “beat the theorem” lesson shows which property each pair of replies loses @prove', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) => click(name, get.group(who));
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('in the “beat the theorem” lesson replays the chosen replies in both executions', async () => {
+  it('in the “beat the theorem” lesson replays the chosen replies in both executions @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
@@ -233,7 +233,7 @@ describe('a lesson exercise', () => {
 });
 
 describe('a lesson link', () => {
-  it('is saved in the URL and restores the same step after a reload', async () => {
+  it('is saved in the URL and restores the same step after a reload @prove', async () => {
     const first = await renderLessonApp();
     await first.start(pending, 2, 20);
     act(() => first.app.save());
@@ -278,7 +278,7 @@ describe('a lesson link', () => {
   });
 });
 
-it('a lesson authored from a run can be shared by link and opened in another language', async () => {
+it('a lesson authored from a run can be shared by link and opened in another language @prove', async () => {
   const { house, app, settle } = await renderLessonApp();
   const interventions = [
     { kind: 'cut' as const, at: ms(1600), fibres: ISLAND },
@@ -329,7 +329,7 @@ it('a lesson authored from a run can be shared by link and opened in another lan
   expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
 });
 
-it('the lesson editor adds and removes interventions', async () => {
+it('the lesson editor adds and removes interventions @prove', async () => {
   const { house, app, settle } = await renderLessonApp();
   act(() => app.actions.openPanel('maker'));
   const add = within(await screen.findByRole('group', { name: 'Add an action' }));
@@ -354,7 +354,7 @@ it('the lesson editor adds and removes interventions', async () => {
   expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
-it('PageDown steps through a whole classroom talk', async () => {
+it('PageDown steps through a whole classroom talk @prove', async () => {
   const { house, now, settle } = await renderLessonApp();
   act(() => house.actions.openPanel('hall'));
   fireEvent.click(await screen.findByLabelText('10 min'));
@@ -379,7 +379,7 @@ it('PageDown steps through a whole classroom talk', async () => {
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
 });
 
-it('an interview question links to the case studies that show its answer', async () => {
+it('an interview question links to the case studies that show its answer @prove', async () => {
   const { house, says } = await renderLessonApp();
   act(() => house.actions.openPanel('interview'));
   const [question] = says.interview.questions.eventual;

@@ -128,7 +128,7 @@ describe('a replica that must refuse requests', () => {
   );
 });
 
-test('a lesson marks unavailable replicas only after the user has answered its prediction question', async () => {
+test('a lesson marks unavailable replicas only after the user has answered its prediction question @prove', async () => {
   const lesson = builtInLesson('pending')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
   const place = { lesson, step } as unknown as State['lesson'];
@@ -154,7 +154,7 @@ test('the map labels the leader with its current term', async () => {
   expect(get.button(new RegExp(`, leader, term ${term}$`))).toBeInTheDocument();
 });
 
-test('the map shows background clients at their sites with the outcome of their last request', async () => {
+test('the map shows background clients at their sites with the outcome of their last request @prove', async () => {
   await show(appAt('cp', { settings: [crowd(12)], interventions: [CUT] }, 8e6));
   const south = await screen.findByRole('img', {
     name: /^3 clients at Worli\. Last requests: 0 answered/,
@@ -169,7 +169,7 @@ test('the map shows background clients at their sites with the outcome of their 
   expect(screen.queryByRole('img', { name: /^Queue/ })).toBeNull();
 });
 
-test('the map draws a host’s request queue and labels it with the measured length', async () => {
+test('the map draws a host’s request queue and labels it with the measured length @prove', async () => {
   const settings = [crowd(200), { path: 'hosts.1.serviceMicros', value: 50_000 }];
   const at = appAt('ap', { settings }, 2e6);
   await show(at);
@@ -199,7 +199,7 @@ describe('an overload', () => {
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
   const room = () => screen.queryByRole('region', { name: 'Waiting room' });
 
-  test('is shown on the map with the number of requests that a full queue rejected, and the retrying clients', async () => {
+  test('is shown on the map with the number of requests that a full queue rejected, and the retrying clients @prove', async () => {
     const at = rush('plain', 6.5e6);
     await show(at);
     const { rejections, retrying } = at.simulation.congestion;
@@ -214,7 +214,7 @@ describe('an overload', () => {
     expect(room()).toBeNull();
   });
 
-  test('is shown on the map with the waiting room’s queue length and admission rate', async () => {
+  test('is shown on the map with the waiting room’s queue length and admission rate @prove', async () => {
     const at = rush('room', 6.5e6);
     await show(at);
     const { waiting } = at.simulation.congestion;
@@ -249,7 +249,7 @@ test.each([
   },
 );
 
-test('messages are labelled with their protocol names in slow motion but not at full speed', () => {
+test('messages are labelled with their protocol names in slow motion but not at full speed @prove', () => {
   const names = (mode: Mode, factor: number) => {
     const speed = { auto: false, factor, because: 'chosen' } as const;
     const { app, simulation } = appAt(mode, { settings: [crowd(12)] }, 0, { speed, playing: true });
@@ -292,7 +292,7 @@ test('a value label animates occasional changes but not rapid ones', () => {
 });
 
 test.each(LANGUAGE_CHOICES)(
-  '$name: the legend shows every symbol, and Escape returns focus to its button',
+  '$name: the legend shows every symbol, and Escape returns focus to its button @prove',
   async ({ id }) => {
     const { words } = await show(appAt('cp', {}, 0), id);
     const { marks } = await loadLegendWords(id);

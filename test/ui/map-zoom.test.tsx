@@ -77,7 +77,7 @@ const across = (fibres: readonly string[]): Point[] => {
   return line(stroke.from, stroke.to);
 };
 
-test('the wheel zooms around the pointer and never scrolls the page', async () => {
+test('the wheel zooms around the pointer and never scrolls the page @prove', async () => {
   render(<ControlledMap />);
   expect(whole()).toBeNull();
   const at = node('bkc');
@@ -141,7 +141,7 @@ test('a drag on a zoomed map cuts exactly the links that it crosses', () => {
   expect(onStrokeEnd.mock.lastCall?.[0].toSorted()).toEqual(WEST.toSorted());
 });
 
-test('the wheel is ignored during a cut gesture', async () => {
+test('the wheel is ignored during a cut gesture @prove', async () => {
   const onStrokeEnd = vi.fn();
   render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   const drawn = across(WEST);
@@ -153,7 +153,7 @@ test('the wheel is ignored during a cut gesture', async () => {
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a second finger cancels the cut gesture and starts pinch zoom and pan', async () => {
+test('a second finger cancels the cut gesture and starts pinch zoom and pan @prove', async () => {
   const [onStrokeEnd, onStrokeCancel, onCable] = [vi.fn(), vi.fn(), vi.fn()];
   render(
     <ControlledMap onStrokeEnd={onStrokeEnd} onStrokeCancel={onStrokeCancel} onCable={onCable} />,
@@ -196,7 +196,7 @@ test('a second finger cancels the cut gesture and starts pinch zoom and pan', as
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a touch whose pointerup was missed does not turn later touches into a pinch', async () => {
+test('a touch whose pointerup was missed does not turn later touches into a pinch @prove', async () => {
   const onStrokeEnd = vi.fn();
   render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   pointer('Down', { x: 300, y: 300 }, finger(1));
@@ -213,7 +213,7 @@ test('a touch whose pointerup was missed does not turn later touches into a pinc
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('Shift-drag or middle-drag pans a zoomed map, but Shift-drag cuts an unzoomed one', async () => {
+test('Shift-drag or middle-drag pans a zoomed map, but Shift-drag cuts an unzoomed one @prove', async () => {
   const onStrokeStart = vi.fn();
   const { unmount } = render(
     <ControlledMap from={zoomedView(WHOLE, { x: 0.5, y: 0.5 }, 3)} onStrokeStart={onStrokeStart} />,

@@ -17,7 +17,7 @@ async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
   return house.openPanel(id);
 }
 
-test('for a shared list, panels report convergence instead of linearizability', async () => {
+test('for a shared list, panels report convergence instead of linearizability @prove', async () => {
   const house = await openFocusedOn('shared', 'list');
   const does = (client: string, name: string, item: string): void => {
     const change: Change = { kind: 'act', name, fields: { item } };
@@ -51,7 +51,7 @@ test('for a shared list, panels report convergence instead of linearizability', 
   expect(ladder).not.toHaveTextContent(/0 answers|0 of/);
 });
 
-test('the dashboard, “See why” and metrics all report seats oversold during a partition', async () => {
+test('the dashboard, “See why” and metrics all report seats oversold during a partition @prove', async () => {
   const house = await openFocusedOn('seats', 'seats');
   const { actions } = house;
   act(() => actions.cut(['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru']));

@@ -23,7 +23,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
 }
 
 describe('showing the moment of a violation', () => {
-  it('pauses at the cause and names the write that the replica had not seen', async () => {
+  it('pauses at the cause and names the write that the replica had not seen @prove', async () => {
     const { state, left } = await shown();
     const { cause } = state().moment!.violation;
     expect(state()).toMatchObject({ playhead: cause.at, playing: false, panel: null });
@@ -36,7 +36,7 @@ describe('showing the moment of a violation', () => {
     ).toBeInTheDocument();
   });
 
-  it('returns to the previous playback position on Back and resumes the same run', async () => {
+  it('returns to the previous playback position on Back and resumes the same run @prove', async () => {
     const { state, settle, left } = await shown();
     const { run } = state();
     click(/^Back to/);
@@ -47,7 +47,7 @@ describe('showing the moment of a violation', () => {
     expect(state().run).toBe(run);
   });
 
-  it('ends when playback reaches the position from which the user jumped', async () => {
+  it('ends when playback reaches the position from which the user jumped @prove', async () => {
     const { state, until, left } = await shown();
     click('Play');
     until(({ playhead }) => playhead > state().moment!.at);
@@ -57,7 +57,7 @@ describe('showing the moment of a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('ends when an intervention starts a new timeline branch', async () => {
+  it('ends when an intervention starts a new timeline branch @prove', async () => {
     const { state, until } = await shown();
     // Intervening in the past starts a branch, so there is no position to return to.
     const phone = get.region(/^Asha/);

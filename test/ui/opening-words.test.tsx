@@ -36,7 +36,7 @@ function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
 }
 
 describe('the guided intro', () => {
-  it('shows the expected English caption at each step', async () => {
+  it('shows the expected English caption at each step @prove', async () => {
     const house = await renderApp();
     const said = captions(house);
     expect(said.get('hello')).toBe(
@@ -69,7 +69,7 @@ describe('the guided intro', () => {
   });
 
   it.each<Language>(['hi-Latn', 'hi'])(
-    'shows every caption in %s, with the technical terms in English',
+    'shows every caption in %s, with the technical terms in English @prove',
     async (language) => {
       const house = await renderApp({ language });
       const said = captions(house);
@@ -96,7 +96,7 @@ describe('the guided intro', () => {
     },
   );
 
-  it('shows client Asha’s refused payment and a valid order for the successful operations', async () => {
+  it('shows client Asha’s refused payment and a valid order for the successful operations @prove', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();
@@ -110,7 +110,7 @@ describe('the guided intro', () => {
     expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);
   });
 
-  it('prompts the user at exactly five steps', async () => {
+  it('prompts the user at exactly five steps @prove', async () => {
     const house = await renderApp();
     const labels: Partial<Record<OpeningStepId, string>> = {};
     house.until((state) => {
@@ -125,7 +125,7 @@ describe('the guided intro', () => {
 });
 
 describe('prediction questions in the guided intro', () => {
-  it('are offered during playback and then compared with the run’s outcome', async () => {
+  it('are offered during playback and then compared with the run’s outcome @prove', async () => {
     const house = await renderApp({});
     const goOn = (to: OpeningStepId): void => {
       while (house.state().openingStep !== to) {

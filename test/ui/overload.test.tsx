@@ -27,7 +27,7 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('the `irctc` case study compares its four strategies in one grid, and only AP sells a train berth twice', async () => {
+it('the `irctc` case study compares its four strategies in one grid, and only AP sells a train berth twice @prove', async () => {
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
@@ -52,7 +52,7 @@ it('the `irctc` case study compares its four strategies in one grid, and only AP
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('any three of the `irctc` case study’s strategies can be compared side by side', async () => {
+it('any three of the `irctc` case study’s strategies can be compared side by side @prove', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
   // Wait for the case study to load; before that, Side by side would compare modes instead of strategies.
@@ -92,7 +92,7 @@ it('any three of the `irctc` case study’s strategies can be compared side by s
   }
 });
 
-it('rescheduling or cancelling the decision to open a waiting room recomputes the sale’s outcome', async () => {
+it('rescheduling or cancelling the decision to open a waiting room recomputes the sale’s outcome @prove', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');

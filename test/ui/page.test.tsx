@@ -10,7 +10,7 @@ const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
 
 describe('the page in free play', () => {
-  it('single-key shortcuts can partition the network and make payments', async () => {
+  it('single-key shortcuts can partition the network and make payments @prove', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -34,7 +34,7 @@ describe('the page in free play', () => {
     expect(dialog).not.toHaveTextContent('Asha');
   });
 
-  it('the dashboard reports that nobody got an answer when all requests were refused', async () => {
+  it('the dashboard reports that nobody got an answer when all requests were refused @prove', async () => {
     const house = await renderFreePlay();
     const board = get.region('Live metrics');
     expect(board).toHaveTextContent('Switch traffic on');
@@ -47,7 +47,7 @@ describe('the page in free play', () => {
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 
-  it('replays the same interventions under AP and explains the resulting violation', async () => {
+  it('replays the same interventions under AP and explains the resulting violation @prove', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -72,7 +72,7 @@ describe('the page in free play', () => {
     expect(within(why).getAllByRole('row').length).toBeGreaterThanOrEqual(3);
   });
 
-  it('a long replay shows its progress and can be cancelled', async () => {
+  it('a long replay shows its progress and can be cancelled @prove', async () => {
     // Makes the replay advance about one simulated second per frame.
     const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
@@ -99,7 +99,7 @@ describe('the page in free play', () => {
     expect(screen.getByText('Stopped: this is the run as it was.')).toBeVisible();
   });
 
-  it('pays the amount selected in the client’s controls', async () => {
+  it('pays the amount selected in the client’s controls @prove', async () => {
     const house = await renderFreePlay();
     change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), '50');
     click('Asha: pay ₹50');
@@ -111,7 +111,7 @@ describe('the page in free play', () => {
     expect(screen.getByRole('dialog')).toHaveTextContent('pay ₹50');
   });
 
-  it('shows the age of a client’s known balance: at start, just now, or seconds ago', async () => {
+  it('shows the age of a client’s known balance: at start, just now, or seconds ago @prove', async () => {
     const house = await renderFreePlay();
     expect(get.region(/Ravi/)).toHaveTextContent('₹600at start');
     click('Asha: pay ₹400');
@@ -145,7 +145,7 @@ describe('the page in free play', () => {
     expect(house.state().slice.cuts).toEqual({});
   });
 
-  it('reports an invalid link and keeps the current run', async () => {
+  it('reports an invalid link and keeps the current run @prove', async () => {
     const house = await renderFreePlay();
     const before = house.state().run;
     openMenu(house);
@@ -171,7 +171,7 @@ describe('the page in free play', () => {
     expect(screen.getByText(/Line 1, column 1: A scenario begins with \{/)).toBeVisible();
   });
 
-  it('offers a share link that includes the language only if that option is ticked', async () => {
+  it('offers a share link that includes the language only if that option is ticked @prove', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -184,7 +184,7 @@ describe('the page in free play', () => {
     expect(link.value).not.toBe(without);
   });
 
-  it('“About this run” shows the run’s interventions and seed', async () => {
+  it('“About this run” shows the run’s interventions and seed @prove', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -203,7 +203,7 @@ describe('the page in free play', () => {
     );
   });
 
-  it('shows the trace hash with its time, matching a simulation run to that time', async () => {
+  it('shows the trace hash with its time, matching a simulation run to that time @prove', async () => {
     const house = await renderApp({ free: true });
     press('q');
     house.untilAnswered(1);
@@ -222,7 +222,7 @@ describe('the page in free play', () => {
     }
   });
 
-  it('“About this run” names each injected fault', async () => {
+  it('“About this run” names each injected fault @prove', async () => {
     const house = await renderFreePlay();
     act(() => house.actions.intervene({ kind: 'pause', host: 'worli' }));
     house.until(({ run }) => run.interventions.length === 1);
@@ -235,7 +235,7 @@ describe('the page in free play', () => {
     expect(await named(/^\d+\.\d\ss: the block on messages from BKC to Vashi$/)).toBeVisible();
   });
 
-  it('“About this run” lists the scenario’s timeline and the user’s interventions separately, in order', async () => {
+  it('“About this run” lists the scenario’s timeline and the user’s interventions separately, in order @prove', async () => {
     const house = await renderFreePlay();
     const { scenario } = house.state();
     const cut = { kind: 'cut', fibres: ['harbour'] } as const;
@@ -273,7 +273,7 @@ it.each([true, false])(
 );
 
 describe('the guided intro’s closing screen', () => {
-  it.each(['en', 'hi-Latn', 'hi'] as const)('defines C, A and P: %s', async (language) => {
+  it.each(['en', 'hi-Latn', 'hi'] as const)('defines C, A and P: %s @prove', async (language) => {
     const house = await renderApp({ language });
     playThrough(house);
     const card = within(await screen.findByRole('dialog'));
@@ -289,7 +289,7 @@ describe('the guided intro’s closing screen', () => {
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     ['Test my own system', () => expect(find.dialog('Own system')).resolves.toBeVisible()],
-  ])('%s leads to free play', async (door, then) => {
+  ])('%s leads to free play @prove', async (door, then) => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -299,7 +299,7 @@ describe('the guided intro’s closing screen', () => {
     await then(house);
   });
 
-  it('“Show it to a room” restarts the guided intro in presenter view', async () => {
+  it('“Show it to a room” restarts the guided intro in presenter view @prove', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -310,7 +310,7 @@ describe('the guided intro’s closing screen', () => {
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: false, sound: false });
   });
 
-  it('“Learn it step by step” replays the guided intro, one step per press of Enter', async () => {
+  it('“Learn it step by step” replays the guided intro, one step per press of Enter @prove', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -340,7 +340,7 @@ describe('the guided intro’s closing screen', () => {
   });
 });
 
-it('the guided intro’s closing screen offers neither Pause nor Undo', async () => {
+it('the guided intro’s closing screen offers neither Pause nor Undo @prove', async () => {
   const house = await renderApp();
   playThrough(house);
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
@@ -360,7 +360,7 @@ it('in the guided intro, cutting the wrong link offers “Cut it for me”', asy
 });
 
 describe('the first screen', () => {
-  it('offers three languages and a Skip button that ends the guided intro', async () => {
+  it('offers three languages and a Skip button that ends the guided intro @prove', async () => {
     const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {
       // Without CSS, all three language pickers are rendered: header row, header menu and mobile map.

@@ -36,7 +36,7 @@ function walk(house: RenderedApp): readonly string[] {
 }
 
 describe('presenter view driven by a remote', () => {
-  it('advances from free play through every demo step and then through the guided intro', async () => {
+  it('advances from free play through every demo step and then through the guided intro @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('PageDown');
@@ -63,7 +63,7 @@ describe('presenter view driven by a remote', () => {
     }
   });
 
-  it('skips background traffic when stepping forwards and backwards', async () => {
+  it('skips background traffic when stepping forwards and backwards @prove', async () => {
     const house = await renderApp({ free: true, traffic: true });
     house.until(({ playhead }) => playhead > 2_500_000);
     press('1');
@@ -76,7 +76,7 @@ describe('presenter view driven by a remote', () => {
     expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
   });
 
-  it('starts the guided intro from its beginning, even from its closing screen', async () => {
+  it('starts the guided intro from its beginning, even from its closing screen @prove', async () => {
     const house = await renderApp();
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
@@ -87,7 +87,7 @@ describe('presenter view driven by a remote', () => {
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
   });
 
-  it('accepts arrow keys unless a control was focused by keyboard', async () => {
+  it('accepts arrow keys unless a control was focused by keyboard @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('ArrowRight');
@@ -106,7 +106,7 @@ describe('presenter view driven by a remote', () => {
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 
-  it('closes an open panel on the next press once the panel is scrolled to its end', async () => {
+  it('closes an open panel on the next press once the panel is scrolled to its end @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     click('More');
@@ -126,7 +126,7 @@ const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
   control: /^The control room tried /,
 };
 
-it('presenter view continues from the guided intro through a case study’s demos to the next case study', async () => {
+it('presenter view continues from the guided intro through a case study’s demos to the next case study @prove', async () => {
   const house = await renderApp();
   await enter(house);
   walk(house);
@@ -183,7 +183,7 @@ it('PageDown does not enter presenter view from the timeline, with Ctrl, or when
   await find.button('Leave room view');
 });
 
-it('presenter view advances with the Next button and exits on browser Back', async () => {
+it('presenter view advances with the Next button and exits on browser Back @prove', async () => {
   const house = await renderApp({ free: true });
   await enter(house);
   const next = get.button('Next');
@@ -203,7 +203,7 @@ it('presenter view advances with the Next button and exits on browser Back', asy
   expect(house.state().led).toBe(false);
 });
 
-it('for a view-only shared run, presenter view goes straight to the guided intro', async () => {
+it('for a view-only shared run, presenter view goes straight to the guided intro @prove', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);
@@ -215,7 +215,7 @@ it('for a view-only shared run, presenter view goes straight to the guided intro
   expect(house.state()).toMatchObject({ openingStep: 'hello', lock: 'none' });
 });
 
-it('starting the guided intro from presenter view closes a comparison', async () => {
+it('starting the guided intro from presenter view closes a comparison @prove', async () => {
   const house = await renderApp({ free: true });
   house.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, parked: [] }]);
   house.settle();

@@ -81,7 +81,7 @@ describe('the proof diagram of a run', () => {
     ['mumbai-island-cut', 'tunable', 4],
     ['india-dc-cut', 'ap', 2],
   ] as const)(
-    'matches the engine’s evidence for every violation: %s, %s',
+    'matches the engine’s evidence for every violation: %s, %s @prove',
     (scenario, mode, seed) => {
       const simulation = simulated(runOf({ scenario, mode, seed }), ms(16_000));
       const { violations } = simulation.measures();
@@ -130,7 +130,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
   return runHistories({ scenario, run, history })[0]!;
 }
 
-it('substituting the suggested valid reply makes the history linearizable', () => {
+it('substituting the suggested valid reply makes the history linearizable @prove', () => {
   let fine = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed });

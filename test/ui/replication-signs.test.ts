@@ -47,7 +47,7 @@ function pageAfter(...interventions: Intervention[]) {
   return { state, signs, status };
 }
 
-test('a city’s label shows its primary or, if it has none, its live follower with the most lag', () => {
+test('a city’s label shows its primary or, if it has none, its live follower with the most lag @prove', () => {
   const { status } = pageAfter(cut('delhi-3-link'), { kind: 'crash', at: 1, host: 'bengaluru-1' });
   expect(status('mumbai')).toEqual(['primary']);
   expect(status('delhi')).toEqual([expect.stringMatching(/^lag [34]\.\d s$/)]);

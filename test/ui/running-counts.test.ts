@@ -37,7 +37,7 @@ function watched(mode: Mode) {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  'under %s, incremental counts match a full recount across seeks, interventions and undo',
+  'under %s, incremental counts match a full recount across seeks, interventions and undo @prove',
   (mode) => {
     const { host, at } = watched(mode);
     const { scenario } = host;
@@ -81,7 +81,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('updating the counts reads only new and previously open operations', () => {
+test('updating the counts reads only new and previously open operations @prove', () => {
   const { at } = watched('ap');
   const before = at(ms(20_000));
   const slice = at(ms(20_100));

@@ -11,7 +11,7 @@ import { click, download, find, get } from './user.ts';
 const heal = { kind: 'heal', at: 1, fibres: ISLAND } as const;
 const timeline = Array.from({ length: 4000 }, () => ({ ...heal, fibres: [...ISLAND] }));
 
-it('a run too large for a link can be saved as a file and reopened unchanged', async () => {
+it('a run too large for a link can be saved as a file and reopened unchanged @prove', async () => {
   const house = await renderApp({ free: true });
   const { actions } = house;
   actions.openFile(JSON.stringify({ ...mumbai, name: 'long', timeline }));
@@ -49,7 +49,7 @@ async function playing(): Promise<RenderedApp> {
   return house;
 }
 
-it('the Share panel encodes every option in the link', async () => {
+it('the Share panel encodes every option in the link @prove', async () => {
   const house = await playing();
   fireEvent.click(shareButton());
   const { playhead } = house.state();
@@ -82,7 +82,7 @@ it('the Share panel encodes every option in the link', async () => {
   house.until((state) => state.playhead > playhead);
 });
 
-it('a locked link shows its title and blocks interventions until “Make my own copy” is clicked', async () => {
+it('a locked link shows its title and blocks interventions until “Make my own copy” is clicked @prove', async () => {
   const house = await playing();
   const { fragment } = house.actions.link({ title: 'Only <b>look</b>', lock: 'play' });
   house.actions.openLink(fragment);
@@ -105,7 +105,7 @@ it('a locked link shows its title and blocks interventions until “Make my own 
   expect(banner).toHaveTextContent('Only <b>look</b>');
 });
 
-it('shows a QR code and warns when the link may be too long to scan', async () => {
+it('shows a QR code and warns when the link may be too long to scan @prove', async () => {
   const address = vi.spyOn(location, 'href', 'get').mockReturnValue('https://school.example/');
   onTestFinished(() => address.mockRestore());
   const house = await playing();
@@ -130,7 +130,7 @@ it('shows a QR code and warns when the link may be too long to scan', async () =
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
-it('a share link includes other timeline branches by default only while one is being compared', async () => {
+it('a share link includes other timeline branches by default only while one is being compared @prove', async () => {
   const house = await playing();
   const { actions } = house;
   actions.cut(ISLAND);
@@ -182,7 +182,7 @@ function selected(): string {
   return value.slice(selectionStart ?? 0, selectionEnd ?? 0);
 }
 
-it('without the Clipboard API, the Share panel copies via execCommand, or selects the link for manual copying', async () => {
+it('without the Clipboard API, the Share panel copies via execCommand, or selects the link for manual copying @prove', async () => {
   await playing();
   const copied: string[] = [];
   let allowed = true;
@@ -205,7 +205,7 @@ it('without the Clipboard API, the Share panel copies via execCommand, or select
   expect(selected()).toBe(linkField().value);
 });
 
-it('the Share panel selects the link for copying if native sharing is denied, but not if the user cancels', async () => {
+it('the Share panel selects the link for copying if native sharing is denied, but not if the user cancels @prove', async () => {
   await playing();
   let refusal = 'AbortError';
   const share = vi.fn(() => Promise.reject(new DOMException('no', refusal)));

@@ -43,7 +43,7 @@ async function opened(): Promise<Opened> {
 const rows = (panel: HTMLElement): string[] => textsOf(within(panel).getAllByRole('row').slice(1));
 
 describe('the space-time diagram', () => {
-  it('describes a selected message and traces its causal chain back to the user’s request', async () => {
+  it('describes a selected message and traces its causal chain back to the user’s request @prove', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
     await press(panel, /^Worli to BKC: A reply about Asha’s payment/);
@@ -65,7 +65,7 @@ describe('the space-time diagram', () => {
     expect(get.button(/^Worli to BKC \d/, panel)).toBeVisible();
   });
 
-  it('steps through events by keyboard and seeks to one without creating a branch', async () => {
+  it('steps through events by keyboard and seeks to one without creating a branch @prove', async () => {
     const { house, panel } = await opened();
     const steps = within(panel).getByRole('slider', { name: 'Space-time diagram' });
     change(steps, '3');
@@ -83,7 +83,7 @@ describe('the space-time diagram', () => {
     expect(panel.querySelector('.st-later')).not.toBeNull();
   });
 
-  it('keeps the last activity in view through a long idle period', async () => {
+  it('keeps the last activity in view through a long idle period @prove', async () => {
     const { house, panel } = await opened();
     act(() => house.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
@@ -101,7 +101,7 @@ describe('the space-time diagram', () => {
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
 
-  it('keeps a later payment in view after seeking back into the idle period before it', async () => {
+  it('keeps a later payment in view after seeking back into the idle period before it @prove', async () => {
     const { house } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
     act(() => house.actions.setSpeed(10));
@@ -123,7 +123,7 @@ describe('the space-time diagram', () => {
     expect(store.getState().woven).toMatchObject({ sight, operations });
   });
 
-  it('shows a tooltip for a hovered operation and selects it on click', async () => {
+  it('shows a tooltip for a hovered operation and selects it on click @prove', async () => {
     const { panel } = await opened();
     const place = panel.querySelector('.st-place')!;
     const bar = panel.querySelector('.st-operation > rect')!;
@@ -140,7 +140,7 @@ describe('the space-time diagram', () => {
     expect(panel.querySelector('.panel-lead')).toHaveTextContent(said);
   });
 
-  it('filters by message kind, host and operation, and reports how many messages are hidden', async () => {
+  it('filters by message kind, host and operation, and reports how many messages are hidden @prove', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
     expect(rows(panel).some((row) => row.includes('A vote request'))).toBe(true);
@@ -159,7 +159,7 @@ describe('the space-time diagram', () => {
     expect(rows(panel).length).toBeGreaterThan(2);
   });
 
-  it('opens from “See why” with the two conflicting payments highlighted, and Back returns there', async () => {
+  it('opens from “See why” with the two conflicting payments highlighted, and Back returns there @prove', async () => {
     const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView');
     onTestFinished(() => scrolled.mockRestore());
     const house = await renderFreePlay();
@@ -197,7 +197,7 @@ describe('the space-time diagram', () => {
     expect(get.button(/^Space-time diagram/)).toHaveFocus();
   });
 
-  it('restarts its worker after a crash and gives up after the fourth crash', async () => {
+  it('restarts its worker after a crash and gives up after the fourth crash @prove', async () => {
     const { house, loom: harness } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
     const { woven: before } = store.getState();
@@ -210,7 +210,7 @@ describe('the space-time diagram', () => {
     expect([harness.opened(), harness.closed()]).toEqual([4, 4]);
   });
 
-  it('closes its worker and discards its data when the panel closes', async () => {
+  it('closes its worker and discards its data when the panel closes @prove', async () => {
     const { house, loom: harness, panel } = await opened();
     expect([harness.opened(), harness.closed()]).toEqual([1, 0]);
     fireEvent.keyDown(panel, { key: 'Escape' });

@@ -29,7 +29,7 @@ const selectedMode = (): string | undefined =>
     ?.closest('label')
     ?.textContent?.trim();
 
-it('a mid-run mode switch takes effect from that time on, is announced, and can be undone', async () => {
+it('a mid-run mode switch takes effect from that time on, is announced, and can be undone @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
@@ -53,7 +53,7 @@ it('a mid-run mode switch takes effect from that time on, is announced, and can 
   expect(selectedMode()).toMatch(/^CP/);
 });
 
-it('after a mid-run switch, “About this run” and the exports name the new mode', async () => {
+it('after a mid-run switch, “About this run” and the exports name the new mode @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   const { openPanel } = house.actions;
@@ -69,7 +69,7 @@ it('after a mid-run switch, “About this run” and the exports name the new mo
   expect(below(words, house.state()).at(-1)?.text).toMatch(/^AP/);
 });
 
-it('a mid-run mode switch does not carry over to the compared runs', async () => {
+it('a mid-run mode switch does not carry over to the compared runs @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');

@@ -26,7 +26,7 @@ async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise
   return house;
 }
 
-test('arrow, Home and End keys move the playhead without changing the run', async () => {
+test('arrow, Home and End keys move the playhead without changing the run @prove', async () => {
   const house = await partitionedRun();
   const says = await loadTime('en');
   const user = userEvent.setup();
@@ -47,7 +47,7 @@ test('arrow, Home and End keys move the playhead without changing the run', asyn
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'the timeline panel can compare, rename and reopen a branch: %s',
+  'the timeline panel can compare, rename and reopen a branch: %s @prove',
   async (language) => {
     const house = await partitionedRun(language);
     const says = await loadTime(language);
@@ -88,7 +88,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   },
 );
 
-test('an intervention in the past shows a notice about the new branch', async () => {
+test('an intervention in the past shows a notice about the new branch @prove', async () => {
   const house = await partitionedRun();
   const says = await loadTime('en');
   const { actions } = house;

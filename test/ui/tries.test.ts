@@ -43,7 +43,7 @@ function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   return { captions: [...captions], ...theatre.state() };
 }
 
-it('a demo performs each action at its scheduled time, even when the user skips ahead', () => {
+it('a demo performs each action at its scheduled time, even when the user skips ahead @prove', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
   const one = system.tries!.find(({ id }) => id === 'say-how-old')!;
   const { run } = play(system, one, true);
@@ -96,7 +96,7 @@ describe('while a system is still loading', () => {
   });
 });
 
-it('the Paytm demo with background clients shows a wallet that two cities overdraw together', () => {
+it('the Paytm demo with background clients shows a wallet that two cities overdraw together @prove', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'paytm')!;
   const one = system.tries!.find(({ id }) => id === 'crowd')!;
   const { slice } = play(system, one, true);
@@ -111,7 +111,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
   it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(
-    'the demo $id shows each of its captions and then a closing text',
+    'the demo $id shows each of its captions and then a closing text @prove',
     async (one) => {
       const { captions, run, playhead, playing, parked } = play(system, one);
       expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));

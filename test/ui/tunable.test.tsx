@@ -28,7 +28,7 @@ const settingsOf = (house: RenderedApp) =>
   Object.fromEntries(house.state().run.settings.map(({ path, value }) => [path, value]));
 
 describe('the quorum settings panel', () => {
-  it('opens from a button shown only under Tunable and explains the quorum overlap', async () => {
+  it('opens from a button shown only under Tunable and explains the quorum overlap @prove', async () => {
     const house = await renderFreePlay();
     expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
     const dialog = await openTunable(house);
@@ -46,7 +46,7 @@ describe('the quorum settings panel', () => {
     );
   });
 
-  it('opens from the menu under CP, and changing a setting switches to Tunable', async () => {
+  it('opens from the menu under CP, and changing a setting switches to Tunable @prove', async () => {
     const house = await renderFreePlay();
     openMenu(house);
     click(/^Quorum settings/);
@@ -59,7 +59,7 @@ describe('the quorum settings panel', () => {
     expect(numberOf('Write quorum (W)')).toHaveValue(4);
   });
 
-  it('updates settings, controls and text when a quorum is set by number or by level name', async () => {
+  it('updates settings, controls and text when a quorum is set by number or by level name @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
@@ -84,7 +84,7 @@ describe('the quorum settings panel', () => {
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
-  it('switches reads and writes to and from SERIAL together, and forces a strict quorum under SERIAL', async () => {
+  it('switches reads and writes to and from SERIAL together, and forces a strict quorum under SERIAL @prove', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
@@ -104,7 +104,7 @@ describe('the quorum settings panel', () => {
     expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
   });
 
-  it('clamps R and W when N is lowered, and shows which replicas store the key', async () => {
+  it('clamps R and W when N is lowered, and shows which replicas store the key @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
@@ -132,7 +132,7 @@ describe('the quorum settings panel', () => {
     expect(copies()).toHaveLength(5);
   });
 
-  it('marks the settings that come from the real systems’ defaults when “As shipped” is on', async () => {
+  it('marks the settings that come from the real systems’ defaults when “As shipped” is on @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
@@ -144,7 +144,7 @@ describe('the quorum settings panel', () => {
     expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
   });
 
-  it('sets the replica count per region in a multi-region scenario', async () => {
+  it('sets the replica count per region in a multi-region scenario @prove', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.openStage('india'));
     house.until(({ scenario }) => scenario.name === 'india');
@@ -158,7 +158,7 @@ describe('the quorum settings panel', () => {
     ).toHaveLength(6);
   });
 
-  it('applies every click of a rapid sequence on a stepper', async () => {
+  it('applies every click of a rapid sequence on a stepper @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     const more = get.button('Read quorum (R): How many replicas: One more');
@@ -170,7 +170,7 @@ describe('the quorum settings panel', () => {
     expect(more).toBeDisabled();
   });
 
-  it('can change each advanced setting and reset them all', async () => {
+  it('can change each advanced setting and reset them all @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     expect(get.button('Reset to the mode’s defaults')).toBeDisabled();
@@ -205,7 +205,7 @@ describe('the quorum settings panel', () => {
 });
 
 describe('a run with custom quorums', () => {
-  it('replays the same interventions under the new quorums and stores them in the link', async () => {
+  it('replays the same interventions under the new quorums and stores them in the link @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     house.actions.cut(mumbai.cuts[0]!.fibres);
@@ -222,7 +222,7 @@ describe('a run with custom quorums', () => {
     expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
   });
 
-  it('drops its quorum settings under another mode and restores them under Tunable', async () => {
+  it('drops its quorum settings under another mode and restores them under Tunable @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     change(numberOf('Write quorum (W)'), '4');
@@ -235,7 +235,7 @@ describe('a run with custom quorums', () => {
     expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
   });
 
-  it('warns when a service’s own consistency level overrides AP', async () => {
+  it('warns when a service’s own consistency level overrides AP @prove', async () => {
     const house = await renderFreePlay();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {
@@ -258,7 +258,7 @@ describe('a run with custom quorums', () => {
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
-  it('links to an example where overlapping quorums violate linearizability', async () => {
+  it('links to an example where overlapping quorums violate linearizability @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');

@@ -37,7 +37,7 @@ const isViolated = ({ violations }: RunSummary): boolean => violations.length ==
 const EARLIER = pay(ms(1200), 'asha', 100);
 
 describe('the “See why” panel', () => {
-  it('lists every violation with its cause and shows the proof of the selected one', async () => {
+  it('lists every violation with its cause and shows the proof of the selected one @prove', async () => {
     const house = await crowd(3);
     const { violations } = house.state().slice;
     click('See why');
@@ -62,7 +62,7 @@ describe('the “See why” panel', () => {
     expect(new Set(textsOf(entries)).size).toBe(entries.length);
   });
 
-  it('lists at most 20 violations and reports the total', async () => {
+  it('lists at most 20 violations and reports the total @prove', async () => {
     const house = await crowd(21);
     const of = house.state().slice.violations.length;
     click('See why');
@@ -71,7 +71,7 @@ describe('the “See why” panel', () => {
     expect(dialog).toHaveTextContent(`The first 20 of ${of} violations`);
   });
 
-  it('shows no list if there is only one violation', async () => {
+  it('shows no list if there is only one violation @prove', async () => {
     const dialog = await seeWhy('ap', DOUBLE_SPEND, isViolated);
     expect(dialog).not.toHaveTextContent('violations');
     expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
@@ -103,7 +103,7 @@ describe('the “See why” panel', () => {
     );
   });
 
-  it('shows the linearization of a valid run and notes the refused requests that it omits', async () => {
+  it('shows the linearization of a valid run and notes the refused requests that it omits @prove', async () => {
     const interventions = [EARLIER, ...DOUBLE_SPEND, check(ms(3400), 'ravi')];
     const dialog = await seeWhy('cp', interventions, ({ time }) => time > ms(4500));
     expect(dialog).toHaveTextContent('The wallet had ₹600.');

@@ -38,7 +38,7 @@ describe('interventions in free play', () => {
     },
   );
 
-  test('changing the mode replays the same interventions up to the same time', () => {
+  test('changing the mode replays the same interventions up to the same time @prove', () => {
     const harness = afterCrisis();
     const before = harness.state();
     expect(before.slice.verdict).toBe('ok');
@@ -192,7 +192,7 @@ describe('playback speed', () => {
 });
 
 describe('links and reloads', () => {
-  test('a shared link opens paused at the same time and skips the guided intro', () => {
+  test('a shared link opens paused at the same time and skips the guided intro @prove', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });

@@ -25,7 +25,7 @@ const undoableState = ({ run, playhead }: State): unknown => [
 ];
 
 describe('undo and redo', () => {
-  test('revert and reapply interventions, mode, settings, seed and restarts in order', () => {
+  test('revert and reapply interventions, mode, settings, seed and restarts in order @prove', () => {
     const harness = cutOff();
     const { actions } = harness.app;
     const steps: [string, () => void][] = [

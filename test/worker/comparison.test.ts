@@ -92,7 +92,7 @@ function payWhileCutOff(harness: AppHarness): void {
 }
 
 describe('comparing three runs side by side', () => {
-  test('applies every intervention to each, with the same results as standalone runs', () => {
+  test('applies every intervention to each, with the same results as standalone runs @prove', () => {
     const harness = compared();
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -115,7 +115,7 @@ describe('comparing three runs side by side', () => {
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
   });
 
-  test('gives every run the same random draws', () => {
+  test('gives every run the same random draws @prove', () => {
     const harness = compared();
     harness.app.actions.cut(ISLAND);
     playUntil(harness, 3 * SECOND);
@@ -138,7 +138,7 @@ describe('comparing three runs side by side', () => {
     }
   });
 
-  test('applies undo, redo, a new seed and a restart to every run', () => {
+  test('applies undo, redo, a new seed and a restart to every run @prove', () => {
     const harness = compared();
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -162,7 +162,7 @@ describe('comparing three runs side by side', () => {
     expectMatchesStandalone(harness);
   });
 
-  test('shares the traffic level but keeps mode and quorum settings per run', () => {
+  test('shares the traffic level but keeps mode and quorum settings per run @prove', () => {
     const harness = compared(['ap']);
     const [comparedRun] = harness.app.comparedApps();
     harness.app.actions.refit('crowd.size', 12);
@@ -213,7 +213,7 @@ describe('an intervention that one compared run would refuse', () => {
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('still creates a branch if made in the past, and the old branch keeps the later interventions', () => {
+  test('still creates a branch if made in the past, and the old branch keeps the later interventions @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -240,7 +240,7 @@ describe('an intervention that one compared run would refuse', () => {
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('is not lost if another intervention follows before the compared runs reply', () => {
+  test('is not lost if another intervention follows before the compared runs reply @prove', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);

@@ -35,7 +35,7 @@ const death = fc.record({
   acts: fc.boolean(),
 });
 
-test('the run’s state survives workers dying or hanging at random times', () => {
+test('the run’s state survives workers dying or hanging at random times @prove', () => {
   const property = fc.property(fc.array(death, { minLength: 1, maxLength: 6 }), (deaths) => {
     const harness = freePlay();
     const { app, state } = harness;
@@ -143,12 +143,12 @@ describe('a dying worker', () => {
     expectGivenUp({}, () => undefined);
   });
 
-  test('is given up on if it keeps dying shortly after a long replay', () => {
+  test('is given up on if it keeps dying shortly after a long replay @prove', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
     expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
   });
 
-  test('is always replaced if it made progress before dying', () => {
+  test('is always replaced if it made progress before dying @prove', () => {
     const harness = freePlay();
     for (let i = 0; i < 20; i++) {
       harness.frames(30);

@@ -36,7 +36,7 @@ function logged(run: Run, until: number): { log: RunLog; witness: Witness } {
 describe.each(['cp', 'ap', 'tunable'] as const)('the run log under %s', (mode) => {
   const run = { ...runWith(mode), scenario: 'mumbai-island-cut', interventions: [] };
 
-  test('links each message to the received message that caused it', () => {
+  test('links each message to the received message that caused it @prove', () => {
     const { log, witness } = logged(run, 13_000_000);
     let [led, begun] = [0, 0];
     for (const { flight, after } of log.passages) {

@@ -81,7 +81,7 @@ const historyArbitrary = fc
     return { operations, lost };
   });
 
-test('a diff lists exactly the operations whose outcomes differ', () => {
+test('a diff lists exactly the operations whose outcomes differ @prove', () => {
   fc.assert(
     fc.property(historyArbitrary, historyArbitrary, (here, there) => {
       expect(linesOf(differingOperations(here, there))).toEqual(bruteForce(here, there));
@@ -110,7 +110,7 @@ test('the diff of two real runs with repairs 200 ms apart matches a brute-force 
   expect(linesOf(operations)).toEqual(bruteForce(sides[0]!, sides[1]!));
 });
 
-test('a branch without changes equals the original run at 50 random times', () => {
+test('a branch without changes equals the original run at 50 random times @prove', () => {
   const run = runWith('ap');
   const host = new RunHost(checkpointAt(run, 4_500_000), { createSimulation, wallMs: () => 0 });
   host.approach(4_500_000, Infinity);

@@ -26,7 +26,7 @@ function atRest(harness: AppHarness): void {
 }
 
 describe('a run too large for a link', () => {
-  test('is saved to storage without a notice and restored after a reload', () => {
+  test('is saved to storage without a notice and restored after a reload @prove', () => {
     const before = freePlay();
     before.app.actions.openFile(JSON.stringify(LARGE));
     before.until((state) => state.scenario.name === 'large');

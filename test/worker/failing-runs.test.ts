@@ -114,7 +114,7 @@ describe('a run that needs the lazy-loaded engine', () => {
     settled(harness);
   };
 
-  test('reports a failed download, restores the previous run and succeeds on retry', async () => {
+  test('reports a failed download, restores the previous run and succeeds on retry @prove', async () => {
     let fetch: () => Promise<typeof createSimulation> = down;
     const harness = freePlay({ loadFullEngine: () => fetch() });
     const { run } = harness.state();

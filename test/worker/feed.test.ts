@@ -72,7 +72,7 @@ test('log events are ordered by start time and numbered consecutively', () => {
   });
 });
 
-test('a full event log keeps only the newest events and is still exact after seeking back', () => {
+test('a full event log keeps only the newest events and is still exact after seeking back @prove', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = watched(run);
   const late = feedAt(host, 30_000_000);

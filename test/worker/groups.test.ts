@@ -239,7 +239,7 @@ test('resolves each level to a required count and a scope: all replicas, own reg
   });
 });
 
-test('a side’s predicted availability matches the simulated payments for every consistency level', () => {
+test('a side’s predicted availability matches the simulated payments for every consistency level @prove', () => {
   const level = fc.constantFrom<ConsistencyLevelName>(
     'ONE',
     'TWO',

@@ -61,7 +61,7 @@ describe('checking a history file', () => {
     expect((await until(judge, atRest)).histories[0]?.fits).toEqual([]);
   });
 
-  test('counts all of 10,000 histories but keeps details only for the first ones of each verdict', async () => {
+  test('counts all of 10,000 histories but keeps details only for the first ones of each verdict @prove', async () => {
     const harness = openCheckHarness(1);
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(`${line('good', 1).repeat(9_999)}${line('the last', 0)}`));
@@ -153,7 +153,7 @@ describe('exporting the current run as a history file', () => {
   });
 
   test.each<WrittenFormat>(['jsonl', 'edn'])(
-    'the %s export matches the CLI’s output and gets the same verdict as the live checker',
+    'the %s export matches the CLI’s output and gets the same verdict as the live checker @prove',
     async (format) => {
       const { app, until: played, state } = openAppHarness();
       app.actions.openFile(JSON.stringify(run));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAppHarness } from './app-harness.ts';
 
-test('stepping in presenter view ends at the run’s start or, going forward, once the replicas converge', () => {
+test('stepping in presenter view ends at the run’s start or, going forward, once the replicas converge @prove', () => {
   const harness = openAppHarness();
   const { app, state } = harness;
   const settle = (): void => harness.frames(40);

@@ -79,7 +79,7 @@ test('with reduced motion, every press of Next advances the guided intro, howeve
 });
 
 describe('the guided intro on its fixed seed', () => {
-  test('behaves as each step’s caption says', () => {
+  test('behaves as each step’s caption says @prove', () => {
     const harness = openAppHarness();
     const { actions } = harness.app;
     let screen = 0;
@@ -196,7 +196,7 @@ describe('the guided intro on its fixed seed', () => {
     expect(harness.state().run.interventions).toEqual([]);
   });
 
-  test('plays all twelve steps in order and yields the same run at any frame rate', () => {
+  test('plays all twelve steps in order and yields the same run at any frame rate @prove', () => {
     const ends = [
       { frameMs: 7 },
       { frameMs: 16, lookMs: 0.2 },
@@ -257,7 +257,7 @@ describe('user input during the guided intro', () => {
     expect(facts.oneStory).toBe(true);
   });
 
-  test('after 8 s without input, the prompt repeats instead of advancing', () => {
+  test('after 8 s without input, the prompt repeats instead of advancing @prove', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     harness.until((state) => state.nudge, 8100);
@@ -279,7 +279,7 @@ describe('user input during the guided intro', () => {
     harness.until(asks('doors'));
   });
 
-  test('in presenter view nothing advances automatically', () => {
+  test('in presenter view nothing advances automatically @prove', () => {
     const harness = openAppHarness();
     const { app, state, until } = harness;
     const leaveAlone = (): void => harness.frames(1000);
@@ -301,7 +301,7 @@ describe('user input during the guided intro', () => {
     expect(state().openingStep).toBe('settled');
   });
 
-  test('in presenter view each press advances one caption, and undo goes back one', () => {
+  test('in presenter view each press advances one caption, and undo goes back one @prove', () => {
     const harness = openAppHarness();
     const { app, state, until } = harness;
     app.store.setState({ led: true });
@@ -330,7 +330,7 @@ describe('user input during the guided intro', () => {
     expect(state().canUndo).toBe(false);
   });
 
-  test('undo returns to the previous prompt', () => {
+  test('undo returns to the previous prompt @prove', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
     const { undo, proceed } = harness.app.actions;
@@ -349,7 +349,7 @@ describe('user input during the guided intro', () => {
     expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
   });
 
-  test('can restart, pause and skip the guided intro', () => {
+  test('can restart, pause and skip the guided intro @prove', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
     harness.app.actions.startAgain();
@@ -367,7 +367,7 @@ describe('user input during the guided intro', () => {
 
 const SEEDS = process.env['PROVE'] ? 50 : 12;
 
-test(`the guided intro’s claims hold for ${SEEDS} seeds`, () => {
+test(`the guided intro’s claims hold for ${SEEDS} seeds @prove`, () => {
   let exact = 0;
   const harness = openAppHarness({ frameMs: 90 });
   const seeds = new Set<number>();

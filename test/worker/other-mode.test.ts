@@ -66,7 +66,7 @@ describe('the chart line of the other mode', () => {
     ['mumbai', 'tunable', 'cp'],
     ['india', 'cp', 'ap'],
   ])(
-    'on %s under %s shows %s, matching the charts after switching to that mode',
+    'on %s under %s shows %s, matching the charts after switching to that mode @prove',
     (scenario, mode, other) => {
       const harness = open({
         run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
@@ -87,7 +87,7 @@ describe('the chart line of the other mode', () => {
     ['within another page', {}, { embedded: true }],
     ['on one core', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
-  ])('appears within a second %s and keeps up with playback', (_, link, options) => {
+  ])('appears within a second %s and keeps up with playback @prove', (_, link, options) => {
     const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
     app.actions.setSpeed(1);
     app.actions.play(true);
@@ -118,14 +118,14 @@ describe('the chart line of the other mode', () => {
     ['a press on Tunable', ({ app }) => app.actions.setMode('tunable'), 'cp'],
     ['another R', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
     ['a new start', ({ app }) => app.actions.startAgain(), 'ap'],
-  ])('updates after %s and never shows the previous run', (_, change, mode) => {
+  ])('updates after %s and never shows the previous run @prove', (_, change, mode) => {
     const harness = open({}, { besideFrames: 2 });
     harness.frames(40);
     change(harness);
     expectToFollow(harness, mode);
   });
 
-  test('stays visible through an intervention, a switch to Tunable and a change of R', () => {
+  test('stays visible through an intervention, a switch to Tunable and a change of R @prove', () => {
     const harness = open();
     harness.frames(40);
     const { actions, store } = harness.app;
@@ -142,7 +142,7 @@ describe('the chart line of the other mode', () => {
     }
   });
 
-  test('shows the opposite of the current mode before and after a mid-run switch', () => {
+  test('shows the opposite of the current mode before and after a mid-run switch @prove', () => {
     const interventions = [{ kind: 'switch', at: ms(3000), service: 'main', mode: 'ap' } as const];
     const harness = open({ run: { ...RUN, interventions } });
     expect(currentMode(harness.state())).toBe('ap');
@@ -161,7 +161,7 @@ describe('the chart line of the other mode', () => {
     }
   });
 
-  test('recovers silently when its worker dies', () => {
+  test('recovers silently when its worker dies @prove', () => {
     const harness = open();
     harness.frames(40);
     harness.breakLine();
@@ -185,7 +185,7 @@ describe('the chart line of the other mode', () => {
     expect(harness.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
   });
 
-  test('is computed under heavy traffic on two cores, but not on one', () => {
+  test('is computed under heavy traffic on two cores, but not on one @prove', () => {
     const link = { run: withClients(200), playhead: ms(1500) };
     expectToFollow(open(link), 'ap');
     const single = open(link, { device: { hardwareConcurrency: 1 } });
@@ -211,7 +211,7 @@ describe('the chart line of the other mode', () => {
     expect(harness.state().otherMode).toBeNull();
   });
 
-  test('can be switched off, so that its worker is not started', () => {
+  test('can be switched off, so that its worker is not started @prove', () => {
     const harness = open();
     harness.frames(40);
     harness.app.actions.setShowOtherMode(false);
@@ -254,7 +254,7 @@ describe('a replayed run', () => {
     expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
   }
 
-  test('updates the charts five times a second after opening a link or changing mode or settings', () => {
+  test('updates the charts five times a second after opening a link or changing mode or settings @prove', () => {
     const harness = openAppHarness({ fragment: fragmentOf({ run: RUN, playhead: FAR }), ...SLOW });
     expectToFill(harness);
     harness.app.actions.setMode('tunable');
@@ -265,7 +265,7 @@ describe('a replayed run', () => {
     expectToFill(harness);
   });
 
-  test('is abandoned at once when another mode is chosen', () => {
+  test('is abandoned at once when another mode is chosen @prove', () => {
     const harness = open({ playhead: FAR }, SLOW);
     harness.app.actions.setMode('ap');
     harness.until(({ replayed }) => replayed !== null);
@@ -286,22 +286,25 @@ describe('a replayed run', () => {
     ['other settings', ({ app }) => app.actions.tune([R], 'tunable')],
     ['another seed', ({ app }) => app.actions.anotherSeed()],
     ['other traffic', ({ app }) => app.actions.refit('crowd.size', 4)],
-  ])('keeps its timeline length when %s is chosen in the past, undone and redone', (_, change) => {
-    const harness = open();
-    harness.app.actions.look(ms(2000));
-    harness.frames(40);
-    for (const step of [
-      () => change(harness),
-      harness.app.actions.undo,
-      harness.app.actions.redo,
-    ]) {
-      const { run } = harness.state();
-      step();
+  ])(
+    'keeps its timeline length when %s is chosen in the past, undone and redone @prove',
+    (_, change) => {
+      const harness = open();
+      harness.app.actions.look(ms(2000));
       harness.frames(40);
-      expect(harness.state().run).not.toEqual(run);
-      expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
-    }
-  });
+      for (const step of [
+        () => change(harness),
+        harness.app.actions.undo,
+        harness.app.actions.redo,
+      ]) {
+        const { run } = harness.state();
+        step();
+        harness.frames(40);
+        expect(harness.state().run).not.toEqual(run);
+        expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
+      }
+    },
+  );
 
   test('gets its timeline length back when a restart is undone', () => {
     const harness = open();

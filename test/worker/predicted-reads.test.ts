@@ -20,7 +20,7 @@ const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
   TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
 
 test.each(['cut-cp', 'cut-dark'])(
-  'the read results that the map shows for each replica match the actual replies in %s',
+  'the read results that the map shows for each replica match the actual replies in %s @prove',
   (name) => {
     const run = runOf(name);
     const over = simulated(run, 60 * SECOND);

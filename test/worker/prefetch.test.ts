@@ -98,7 +98,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().slice).toBe(slice);
   });
 
-  test('appears instantly on repeated switches and within 64 ms on back-to-back switches', () => {
+  test('appears instantly on repeated switches and within 64 ms on back-to-back switches @prove', () => {
     const { state, rest, choose, begun } = openAtRest();
     for (const mode of ['ap', 'cp', 'tunable', 'ap', 'tunable', 'cp', 'ap'] as const) {
       rest();
@@ -138,7 +138,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('is never shown without the latest intervention, however late its worker replies', () => {
+  test('is never shown without the latest intervention, however late its worker replies @prove', () => {
     // Try several delays, so that one falls while the prefetching worker has yet to apply the intervention.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
@@ -160,7 +160,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().feed?.lines).toEqual(simulated({ ...RUN, mode: 'ap' }, AT).chronicle);
   });
 
-  test('clears the previous mode’s metrics as soon as it is shown', () => {
+  test('clears the previous mode’s metrics as soon as it is shown @prove', () => {
     const fragment = fragmentOf({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment });
     app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });

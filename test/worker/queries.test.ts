@@ -88,14 +88,14 @@ test('a search for the next event finds a distant one while yielding regularly',
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('a search that finds no next event simulates its range only once', () => {
+test('a search that finds no next event simulates its range only once @prove', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('presenter view’s search for the next event ends exactly at its limit, even if replicas change then', () => {
+test('presenter view’s search for the next event ends exactly at its limit, even if replicas change then @prove', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };

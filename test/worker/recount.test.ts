@@ -81,7 +81,7 @@ function byPlace({ history, scenario }: Simulation) {
 }
 
 for (const mode of ['cp', 'ap'] as const) {
-  test(`${mode}: metrics match a recount with 200 clients, a partition and a client that changes sides`, () => {
+  test(`${mode}: metrics match a recount with 200 clients, a partition and a client that changes sides @prove`, () => {
     const { run, simulation } = crowded(mode);
     const { history, scenario } = simulation;
     expect(history.length).toBeGreaterThan(2000);

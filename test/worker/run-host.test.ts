@@ -37,7 +37,7 @@ describe('stepping a run frame by frame', () => {
     }
   }
 
-  test('gives the same hash for frames at any times, in any order and with any budget', () => {
+  test('gives the same hash for frames at any times, in any order and with any budget @prove', () => {
     const truth = new Map<number, number>();
     const hashOf = (time: number): number => {
       const known = truth.get(time) ?? simulated(runWith('ap'), time).prefixHash();
@@ -126,7 +126,7 @@ test('seeking back reproduces a bit-identical frame', () => {
   }
 });
 
-test('resuming from any simulation snapshot (keyframe) reproduces the same trace hash', () => {
+test('resuming from any simulation snapshot (keyframe) reproduces the same trace hash @prove', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = hostOf(run, clockOf(NERVOUS_MS));
   for (let time = 0; time <= 20_000_000; time += 2_500_000) {
@@ -386,7 +386,7 @@ test('a client’s balance changes only when it receives a reply', () => {
   ]);
 });
 
-test('a `RunHost` given a checkpoint with different interventions reaches the same trace hash as a fresh run', () => {
+test('a `RunHost` given a checkpoint with different interventions reaches the same trace hash as a fresh run @prove', () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });

@@ -291,7 +291,7 @@ describe('opening a shared link', () => {
   });
 });
 
-test('a link restores the service and key that its sender was viewing', () => {
+test('a link restores the service and key that its sender was viewing @prove', () => {
   const run = { scenario: 'merging', settings: [], seed: 7, interventions: [], engineRevision: 1 };
   const seats = { service: 'seats', key: 'seats' };
   const sender = opened({ run, playhead: SECOND });

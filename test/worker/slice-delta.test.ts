@@ -134,7 +134,7 @@ const CROWD = runOf({
   ],
 });
 
-test('under traffic, the receiver always has the full summary and only changes are sent', () => {
+test('under traffic, the receiver always has the full summary and only changes are sent @prove', () => {
   const sender = new SliceSender();
   const receiver = new SliceReceiver();
   let sent = 0;

@@ -27,7 +27,7 @@ function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
 }
 
 describe('two tabs', () => {
-  test('each restore their own run after a reload, even one too large for a link', () => {
+  test('each restore their own run after a reload, even one too large for a link @prove', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     first.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'first' }));
@@ -86,7 +86,7 @@ describe('two tabs', () => {
   });
 });
 
-test('if a run does not fit in storage, the next visit does not restore an older one instead', () => {
+test('if a run does not fit in storage, the next visit does not restore an older one instead @prove', () => {
   const saved = new Map<string, string>();
   const harness = openTab(saved);
   harness.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'older' }));

@@ -29,7 +29,7 @@ function partitionedRun(): AppHarness {
   return harness;
 }
 
-test('stepping jumps to the next violation or fault and reports the events at that time', () => {
+test('stepping jumps to the next violation or fault and reports the events at that time @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { slice, run } = harness.state();
@@ -49,7 +49,7 @@ test('stepping jumps to the next violation or fault and reports the events at th
   expect(harness.state().run).toEqual(run);
 });
 
-test('healing a partition at a past time resumes playback until the replicas converge', () => {
+test('healing a partition at a past time resumes playback until the replicas converge @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;
@@ -65,7 +65,7 @@ test('healing a partition at a past time resumes playback until the replicas con
   harness.until(({ slice }) => slice.groups.length === 1 && slice.agree);
 });
 
-test('the timeline marks exactly the violations up to the playback position', () => {
+test('the timeline marks exactly the violations up to the playback position @prove', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -82,7 +82,7 @@ test('the timeline marks exactly the violations up to the playback position', ()
   expect(timelineResults?.marks?.counts.contradiction).toEqual([slice.violations.length]);
 });
 
-test('an intervention in the past creates a branch, and the original can be named and reopened', () => {
+test('an intervention in the past creates a branch, and the original can be named and reopened @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
@@ -117,7 +117,7 @@ test('an intervention in the past creates a branch, and the original can be name
   expect(opened.slice.prefixHash).toBe(simulated(opened.run, opened.playhead).prefixHash());
 });
 
-test('a branch keeps its name and number when another branch forks from it', () => {
+test('a branch keeps its name and number when another branch forks from it @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const summarize = () =>
@@ -172,7 +172,7 @@ test('undo after a restart does not restore the previous run’s interventions',
   expect(kinds()).toEqual([]);
 });
 
-test('undo creates a branch, which redo discards unless the user played it forward', () => {
+test('undo creates a branch, which redo discards unless the user played it forward @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -203,7 +203,7 @@ test('undo creates a branch, which redo discards unless the user played it forwa
   expect(withAll()).toBe(before);
 });
 
-test('comparing two branches reports each payment’s outcome in both at the playhead', () => {
+test('comparing two branches reports each payment’s outcome in both at the playhead @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   actions.setMode('cp');
@@ -236,7 +236,7 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   harness.until(() => apartHere() === false);
 });
 
-test('moving an intervention earlier creates a branch', () => {
+test('moving an intervention earlier creates a branch @prove', () => {
   const harness = partitionedRun();
   const { run, playhead } = harness.state();
   const act = run.interventions[0]!;
@@ -311,7 +311,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-test('intervening in a run shared from an earlier time keeps the original as a branch', () => {
+test('intervening in a run shared from an earlier time keeps the original as a branch @prove', () => {
   const sender = runWithTwoFaults();
   sender.app.actions.look(3_000_000);
   settle(sender);
@@ -330,7 +330,7 @@ test('intervening in a run shared from an earlier time keeps the original as a b
   expect(harness.state().run).toEqual(sent);
 });
 
-test('naming a branch while an intervention is pending loses no branch', () => {
+test('naming a branch while an intervention is pending loses no branch @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   actions.look(3_000_000);
@@ -355,7 +355,7 @@ test('naming a branch while an intervention is pending loses no branch', () => {
   expect(harness.state().branches).toMatchObject([...named, { id: 3, name: null }]);
 });
 
-test('moving an intervention while another is pending applies both', () => {
+test('moving an intervention while another is pending applies both @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const act = harness.state().run.interventions[0]!;
@@ -415,7 +415,7 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
     },
   ],
   ['playing on', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
-])('a search for the next event is cancelled by %s', (_, interrupt, expectInterrupted) => {
+])('a search for the next event is cancelled by %s @prove', (_, interrupt, expectInterrupted) => {
   // Slows the worker so that the search takes many frames.
   const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });
   const { actions } = harness.app;

@@ -44,7 +44,7 @@ describe('a fresh playground', () => {
     expect(state().run.settings).toEqual([]);
   });
 
-  it('keeps the traffic level on “Start again”', () => {
+  it('keeps the traffic level on “Start again” @prove', () => {
     const harness = playground();
     const { app, state, until } = harness;
     app.actions.setTraffic('heavy');
@@ -104,7 +104,7 @@ describe('the background clients’ wallets', () => {
   };
 
   it.each(levels)(
-    'do not run empty during a maximum-length run of %s with %s traffic',
+    'do not run empty during a maximum-length run of %s with %s traffic @prove',
     (scenarioName, level) => {
       const run = runAt(scenarioName, level);
       const resolved = resolveScenario(run);
@@ -126,7 +126,7 @@ describe('the background clients’ wallets', () => {
 
 describe('playback speed with traffic', () => {
   it.each(['mumbai', 'india'])(
-    'stays at 1× after a cut in %s, so that each side gets 20 requests within 5 s',
+    'stays at 1× after a cut in %s, so that each side gets 20 requests within 5 s @prove',
     (scenarioName) => {
       const harness = playground(scenarioName);
       const { app, state } = harness;
@@ -168,7 +168,7 @@ describe('an idle page', () => {
     return harness;
   };
 
-  it('pauses with a notice three minutes after the last action', () => {
+  it('pauses with a notice three minutes after the last action @prove', () => {
     const harness = idle();
     watch(harness, IDLE_PAUSE_MS / 2, STEP_MS);
     harness.app.actions.check('asha');
@@ -178,7 +178,7 @@ describe('an idle page', () => {
     expect(harness.state()).toMatchObject({ playing: false, notice: { key: 'idle' } });
   });
 
-  it('resumes on Play or an intervention, but not on a seek', () => {
+  it('resumes on Play or an intervention, but not on a seek @prove', () => {
     const harness = idle();
     const { app, state, frame } = harness;
     watch(harness, IDLE_PAUSE_MS, STEP_MS);
@@ -200,7 +200,7 @@ describe('an idle page', () => {
     expect(state().playing).toBe(false);
   });
 
-  it('keeps playing in presenter view', () => {
+  it('keeps playing in presenter view @prove', () => {
     const harness = idle();
     harness.app.store.setState({ led: true });
     watch(harness, IDLE_PAUSE_MS + 2000, STEP_MS);

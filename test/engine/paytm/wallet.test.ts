@@ -51,7 +51,7 @@ describe('a ledger with escrow rights', () => {
     );
 
   test(
-    'never goes below zero under random faults and at most one switch to CP',
+    'never goes below zero under random faults and at most one switch to CP @prove',
     { timeout: LONG },
     () => {
       expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
