@@ -89,7 +89,7 @@ test.each(CASES)(
   },
 );
 
-test('the export test cases cover every scenario, valid and violating runs, and unchecked keys', () => {
+test('the export test cases cover every scenario, valid and violating runs, and unchecked keys @prove', () => {
   expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
   expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });

@@ -75,7 +75,7 @@ test.each(MODELS)('%s: matches the oracle’s verdict on every prefix @prove', (
   );
 });
 
-test('the random histories included both linearizable and violating ones', () => {
+test('the random histories included both linearizable and violating ones @prove', () => {
   expect(violated).toBeGreaterThan(histories / 20);
   expect(violated).toBeLessThan(histories / 2);
 });

@@ -18,7 +18,7 @@ import type { Intervention, Run } from '../scenario/types.ts';
 import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
-  /** Read latencies from `SETTLED_AT` until the failure ends; Infinity if unanswered. */
+  /** Read latencies from SETTLED_AT until the failure ends; Infinity if unanswered. */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** The longest time from an unanswered request to the next one that was answered. */

@@ -174,7 +174,7 @@ export const hi: PlaceMessages = {
     clients: (p) =>
       `${p.place} पर ${p.clients} client। पिछली requests: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.unknown} timeout`,
     queue: (p) => `${p.place} पर queue: ${p.length}`,
-    queueBrief: (p) => `queue ${p.length}`,
+    queueBrief: (p) => `queue में ${p.length}`,
     silent: (p) => `${p.n} replica चुप`,
     differ: 'अलग',
     brief: (p) => p.items.join(' '),
