@@ -16,7 +16,7 @@ const LANGUAGES = process.env['PROVE']
 
 for (const [language, tag] of LANGUAGES) {
   test(
-    `axe finds no violation in any step of the guided intro: ${language}`,
+    `axe finds no violation in any step of the guided intro: ${language} @prove`,
     { tag },
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -59,7 +59,7 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
   ['the operations of a balance', (page) => page.locator('.row-balance button').first().click()],
 ];
 
-test('free play and every panel pass axe, and panels trap and restore focus @touch', async ({
+test('free play and every panel pass axe, and panels trap and restore focus @touch @prove', async ({
   page,
   isMobile,
 }) => {
@@ -96,7 +96,7 @@ test('free play and every panel pass axe, and panels trap and restore focus @tou
   expect(found).toEqual([]);
 });
 
-test('Shift+Tab in a long panel never leaves the focused control under the panel’s header', async ({
+test('Shift+Tab in a long panel never leaves the focused control under the panel’s header @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 1_000_000);
@@ -169,7 +169,7 @@ test('touch targets measure at least 24 px @touch', async ({ page }) => {
   expect(await smallTargets(page, all, 24)).toEqual([]);
 });
 
-test('every Tab stop shows a focus indicator, and the Tab order follows the layout', async ({
+test('every Tab stop shows a focus indicator, and the Tab order follows the layout @prove', async ({
   page,
 }) => {
   await openFreePlay(page, `./#${fragmentOf(runOf('ap'), 6_000_000)}`);

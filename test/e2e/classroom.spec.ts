@@ -38,7 +38,7 @@ const showCode = (page: Page) => page.getByRole('button', { name: 'QR code' }).c
 const codeOf = (page: Page) => page.getByRole('dialog', { name: 'QR code of this link' });
 
 if (HAS_SECOND_LOOPBACK) {
-  test('a link shared from 127.0.0.1 uses the network address, so its QR code works on another device', ({
+  test('a link shared from 127.0.0.1 uses the network address, so its QR code works on another device @prove', ({
     page,
     browser,
   }) =>
@@ -79,7 +79,7 @@ if (HAS_SECOND_LOOPBACK) {
     }));
 }
 
-test('the share panel warns when a link or QR code works only on this computer', async ({
+test('the share panel warns when a link or QR code works only on this computer @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 3_600_000);

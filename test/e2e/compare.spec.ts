@@ -34,7 +34,7 @@ const figure = (within: Locator, label: string): Locator =>
     .locator('.lane-bar', { has: within.page().getByText(label, { exact: true }) })
     .locator('b');
 
-test('one button press shows the CP, AP and tunable modes side by side, without scrolling', async ({
+test('one button press shows the CP, AP and tunable modes side by side, without scrolling @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });

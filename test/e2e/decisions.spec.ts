@@ -3,7 +3,7 @@ import { expect, test } from './steps/test.ts';
 
 test.use({ viewport: { width: 360, height: 640 }, contextOptions: { reducedMotion: 'reduce' } });
 
-test('a timeline event moved with its slider keeps its new time after a reload', async ({
+test('a timeline event moved with its slider keeps its new time after a reload @prove', async ({
   page,
 }) => {
   await page.goto('./?systems');
@@ -32,7 +32,7 @@ test('a timeline event moved with its slider keeps its new time after a reload',
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
 });
 
-test('the strategy comparison grid fits a small screen, and a cell opens its run', async ({
+test('the strategy comparison grid fits a small screen, and a cell opens its run @prove', async ({
   page,
 }) => {
   await page.goto('./?systems');

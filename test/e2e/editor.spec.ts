@@ -265,7 +265,7 @@ test('a half-typed name survives Escape, and the draft survives a reload @prove'
   await expect(button(await openEditor(page), en.undo)).toBeDisabled();
 });
 
-test('a site can be dragged on the editor’s map @touch', async ({ page }) => {
+test('a site can be dragged on the editor’s map @touch @prove', async ({ page }) => {
   await openFreePlay(page);
   const editor = await openEditor(page);
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Worli' }) });

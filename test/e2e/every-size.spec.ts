@@ -193,8 +193,6 @@ test.describe('layout at every screen and font size', () => {
   test.setTimeout(900_000);
 
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-    const tag = language === 'en' ? [] : '@prove';
-
     test(`every step of the guided intro fits: ${language} @prove`, async ({ page }) => {
       await presetLanguage(page, language, false);
       await page.goto('./');
@@ -275,7 +273,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`free play, side by side and every panel fit: ${language}`, { tag }, async ({ page }) => {
+    test(`free play, side by side and every panel fit: ${language} @prove`, async ({ page }) => {
       await presetLanguage(page, language, false);
       const found: string[] = [];
       for (const [state, run, at, more] of STATES) {

@@ -39,7 +39,7 @@ async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promi
 
 const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
 
-test('the fault panel can apply, undo and redo each fault, and reports a repeat as a no-op @touch', async ({
+test('the fault panel can apply, undo and redo each fault, and reports a repeat as a no-op @touch @prove', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -151,7 +151,7 @@ test('messages between hosts can be blocked (one way, both ways or from one host
   await expect(cell('Worli', 'Nariman Point', 'held')).toBeVisible();
 });
 
-test('tapping a replica or link on the map opens its fault menu @touch', async ({
+test('tapping a replica or link on the map opens its fault menu @touch @prove', async ({
   page,
   isMobile,
 }) => {
@@ -189,7 +189,7 @@ test('tapping a replica or link on the map opens its fault menu @touch', async (
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
 });
 
-test('drawing a closed loop around a site cuts all its links @touch', async ({
+test('drawing a closed loop around a site cuts all its links @touch @prove', async ({
   page,
   isMobile,
 }) => {
@@ -273,7 +273,7 @@ test('every tab of the fault panel passes axe and fits its width, in light and d
   }
 });
 
-test('shows a notice if the fault menu fails to load, and retries on the next tap', async ({
+test('shows a notice if the fault menu fails to load, and retries on the next tap @prove', async ({
   page,
 }) => {
   await openFaultFreeRun(page);

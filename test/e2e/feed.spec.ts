@@ -27,7 +27,7 @@ async function pause(page: Page): Promise<void> {
   if ((await tool.count()) > 0) await tool.click();
 }
 
-test('clicking an event log entry seeks to its time without changing the run @touch', async ({
+test('clicking an event log entry seeks to its time without changing the run @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), SETTLED);
@@ -98,7 +98,7 @@ test('a replica’s value label on the map opens that replica in the inspector @
   await expect(sign('worli')).toBeFocused();
 });
 
-test('the panel on modelling assumptions opens from About and describes the current mode', async ({
+test('the panel on modelling assumptions opens from About and describes the current mode @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), SETTLED);

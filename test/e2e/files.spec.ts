@@ -77,7 +77,7 @@ test('the built app works from a sub-path, including the worker and Hindi', asyn
   }
 });
 
-test('a language’s catalogue loads only when selected, and html[lang] is updated', async ({
+test('a language’s catalogue loads only when selected, and html[lang] is updated @prove', async ({
   page,
 }) => {
   const { requests, troubles: errors } = listen(page);
@@ -134,7 +134,7 @@ test('the app works without errors when storage access is denied @prove', async 
   expect(errors).toEqual([]);
 });
 
-test('licences and credits are served, and linked from About', async ({ page }) => {
+test('licences and credits are served, and linked from About @prove', async ({ page }) => {
   await openFreePlay(page);
   await openMenu({ page });
   await page.getByRole('button', { name: 'About this run' }).click();

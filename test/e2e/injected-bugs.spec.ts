@@ -87,7 +87,7 @@ test('the laboratory panel computes its experiments’ results by simulating the
   await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'free');
 });
 
-test('the browser’s Back button closes the open panel without pausing the run @touch-only', async ({
+test('the browser’s Back button closes the open panel without pausing the run @touch-only @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 4_000_000);

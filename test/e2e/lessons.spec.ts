@@ -28,7 +28,7 @@ test('opening a link to an exercise’s solution checks that solution again', as
   await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
 });
 
-test('free play’s controls are hidden while a lesson loads, and return if loading fails', async ({
+test('free play’s controls are hidden while a lesson loads, and return if loading fails @prove', async ({
   page,
 }) => {
   await presetLanguage(page, 'en', true);

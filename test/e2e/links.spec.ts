@@ -30,7 +30,7 @@ async function pause(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }
 
-test('a link shared from one browser opens in another with the same playback position, trace hash and balances', async ({
+test('a link shared from one browser opens in another with the same playback position, trace hash and balances @prove', async ({
   browser,
 }) => {
   const sender = await (await browser.newContext()).newPage();
@@ -109,7 +109,7 @@ test('a link from a newer engine revision is replayed with a notice', async ({ p
   await expectHash(page, replayed(run, 6_000_000).traceHash());
 });
 
-test('warns when a link from the same engine revision replays to a different hash', async ({
+test('warns when a link from the same engine revision replays to a different hash @prove', async ({
   page,
 }) => {
   await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { prefixHash: 1 })}`);

@@ -46,8 +46,7 @@ for (const viewport of [
     test.use({ viewport, hasTouch: true });
 
     for (const pointer of ['mouse', 'finger'] as const) {
-      const tag = (pointer === 'finger') === (viewport.width === 360) ? '' : ' @prove';
-      test(`with traffic running, a drag across links partitions the network: ${pointer}${tag}`, async ({
+      test(`with traffic running, a drag across links partitions the network: ${pointer} @prove`, async ({
         page,
       }) => {
         await on.freePlay(page, { traffic: true });
@@ -89,7 +88,9 @@ for (const viewport of [
   });
 }
 
-test('a URL for the India scenario never shows the Mumbai map while loading', async ({ page }) => {
+test('a URL for the India scenario never shows the Mumbai map while loading @prove', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const look = (): void => {
       const cables = [...document.querySelectorAll('[data-fibre="harbour"]')];

@@ -93,7 +93,7 @@ const ROAMING: Intervention[] = [
   { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
 ];
 
-test('a client with a violated session guarantee shows a marker that leads to the evidence @touch', async ({
+test('a client with a violated session guarantee shows a marker that leads to the evidence @touch @prove', async ({
   page,
 }) => {
   await atMoment(page, runOf('ap', { interventions: ROAMING }));

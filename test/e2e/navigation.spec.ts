@@ -66,8 +66,7 @@ for (const [language, width, height] of [
   };
 
   for (const [place, reach] of Object.entries(places)) {
-    const prove = language === 'hi' && /opening|gallery|lesson/.test(place) ? '' : ' @prove';
-    test(`the India map, case studies and lessons are one click away from ${place}, ${language} at ${width} px${prove}`, async ({
+    test(`the India map, case studies and lessons are one click away from ${place}, ${language} at ${width} px @prove`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -133,7 +132,7 @@ test('reload, Back and Forward work for every page when hosted under a sub-path 
   }
 });
 
-test('Back returns from a case study to the gallery, and from the India map to the guided intro', async ({
+test('Back returns from a case study to the gallery, and from the India map to the guided intro @prove', async ({
   page,
 }) => {
   await page.goto('./');
@@ -151,7 +150,7 @@ test('Back returns from a case study to the gallery, and from the India map to t
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
 });
 
-test('Back in a lesson goes to the previous step, even after a reload', async ({ page }) => {
+test('Back in a lesson goes to the previous step, even after a reload @prove', async ({ page }) => {
   await page.goto('./?learn');
   await startLesson(page);
   const step = (n: number) => expect(page).toHaveTitle(new RegExp(`\\(${n}\\) · Learn`));
@@ -172,7 +171,7 @@ test('Back in a lesson goes to the previous step, even after a reload', async ({
   await expect(page.locator('.lesson')).toHaveCount(0);
 });
 
-test('switching maps keeps the mode and traffic level', async ({ page }) => {
+test('switching maps keeps the mode and traffic level @prove', async ({ page }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
   await openFreePlay(page, `./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
   await on.destination({ page }, nav.india).press('Enter');
@@ -185,7 +184,7 @@ test('switching maps keeps the mode and traffic level', async ({ page }) => {
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('a case study’s gallery tile draws its map once scrolled into view, without waiting for a simulation', async ({
+test('a case study’s gallery tile draws its map once scrolled into view, without waiting for a simulation @prove', async ({
   page,
 }) => {
   await openFreePlay(page, './?playground');
@@ -212,7 +211,7 @@ test('a case study’s gallery tile draws its map once scrolled into view, witho
   }
 });
 
-test('opening the More menu does not move the timeline', async ({ page }) => {
+test('opening the More menu does not move the timeline @prove', async ({ page }) => {
   await page.goto('./?playground');
   const line = page.locator('.time-edge');
   await expect(line).toBeVisible();
@@ -226,7 +225,7 @@ for (const [width, height] of [
   [1280, 720],
   [360, 640],
 ] as const) {
-  test(`the shared-link banner neither moves nor covers the map and caption at ${width} px`, async ({
+  test(`the shared-link banner neither moves nor covers the map and caption at ${width} px @prove`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -248,7 +247,9 @@ for (const [width, height] of [
 test.describe('a browser set to Hindi', () => {
   test.use({ locale: 'hi-IN' });
 
-  test('shows no English text before the script loads, then shows Hindi', async ({ page }) => {
+  test('shows no English text before the script loads, then shows Hindi @prove', async ({
+    page,
+  }) => {
     const held = gate();
     await page.route(/assets\/.*\.js$/, (route) => held.promise.then(() => route.continue()));
     await page.goto('./', { waitUntil: 'commit' });
@@ -266,7 +267,7 @@ test.describe('a browser set to Hindi', () => {
     await expect(on.button({ page }, CATALOGUES.hi.buttons.skip)).toBeVisible();
   });
 
-  test('keeps an explicitly chosen language after a reload', async ({ page }) => {
+  test('keeps an explicitly chosen language after a reload @prove', async ({ page }) => {
     await page.goto('./?playground');
     await on.chooseLanguage({ page }, 'en');
     await titled(page, nav.mumbai, nav.playground);
@@ -277,7 +278,7 @@ test.describe('a browser set to Hindi', () => {
 });
 
 for (const late of ['attach-keys', 'lazy-features']) {
-  test(`an embedded page handles a key pressed before the ${late} chunk has loaded`, async ({
+  test(`an embedded page handles a key pressed before the ${late} chunk has loaded @prove`, async ({
     page,
   }) => {
     const held = gate();

@@ -142,7 +142,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 }
 
-test('with reduced motion, every press of Next in the guided intro shows a new caption', async ({
+test('with reduced motion, every press of Next in the guided intro shows a new caption @prove', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -167,7 +167,7 @@ for (const viewport of [
   test.describe(`without JavaScript, ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, javaScriptEnabled: false });
 
-    test('the pre-rendered HTML shows the map, balances, language choices and Skip button', async ({
+    test('the pre-rendered HTML shows the map, balances, language choices and Skip button @prove', async ({
       page,
     }) => {
       const visit: Visit = { page, words: en, language: 'en' };
@@ -225,7 +225,7 @@ test.describe('input on the static first frame, before the script loads', () => 
     await expect(on.caption(visit)).toHaveText(CATALOGUES.hi.opening.hello);
   });
 
-  test('an early Skip leads to free play once the script loads @touch', async ({ page }) => {
+  test('an early Skip leads to free play once the script loads @touch @prove', async ({ page }) => {
     const { visit, letScriptCome } = await beforeScript(page);
     await on.earlySkip(visit).check({ force: true });
     letScriptCome();

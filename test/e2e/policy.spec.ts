@@ -56,7 +56,7 @@ const INJECTIONS: readonly (readonly [directive: string, smuggle: () => void])[]
   ],
 ];
 
-test('each content injection attempt is blocked by the expected CSP directive', async ({
+test('each content injection attempt is blocked by the expected CSP directive @prove', async ({
   context,
   page,
 }) => {

@@ -6,7 +6,7 @@ import { download } from './steps/elements.ts';
 
 const saved = (page: Page, name: string) => download(page.getByRole('button', { name }));
 
-test('the exported map image is self-contained, with explicit sizes, fonts and colours', async ({
+test('the exported map image is self-contained, with explicit sizes, fonts and colours @prove', async ({
   page,
   context,
 }) => {
@@ -97,7 +97,9 @@ test('the exported map image is self-contained, with explicit sizes, fonts and c
   expect(pixels.yellow).toBeGreaterThan(5000);
 });
 
-test('a title with characters that XML forbids still exports a valid image', async ({ page }) => {
+test('a title with characters that XML forbids still exports a valid image @prove', async ({
+  page,
+}) => {
   const title = 'Bell\u0007tab\u000b<रात> & 🌧\uffff';
   const link = encodeLink({ run: runOf('ap'), playhead: 3_600_000, title });
   await page.goto(`/#${link.ok && link.value}`);

@@ -120,7 +120,7 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
   });
 }
 
-test('on a phone, one button opens the demos panel, and Back closes it @touch', async ({
+test('on a phone, one button opens the demos panel, and Back closes it @touch @prove', async ({
   page,
 }) => {
   const { text } = await import('../../src/engine/systems/trains/text/en.ts');

@@ -34,7 +34,7 @@ async function inCrisis(page: Page): Promise<Visit> {
   return visit;
 }
 
-test('selecting tunable mode and setting W and R by keyboard changes the outcome of the same run', async ({
+test('selecting tunable mode and setting W and R by keyboard changes the outcome of the same run @prove', async ({
   page,
 }) => {
   const visit = await inCrisis(page);

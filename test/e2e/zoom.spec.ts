@@ -98,7 +98,7 @@ test('a straight drag on a zoomed map cuts only the links it crosses @prove', as
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
 });
 
-test('a two-finger gesture zooms and pans the map without cutting links @touch-only', async ({
+test('a two-finger gesture zooms and pans the map without cutting links @touch-only @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
