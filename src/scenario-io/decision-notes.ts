@@ -26,6 +26,7 @@ export interface DecisionNote {
     | 'uneven'
     | 'faster-than-light'
     | 'slow-within'
+    | 'even-split'
     | 'estimated'
     | 'skipped';
   readonly parameters: Problem['parameters'];

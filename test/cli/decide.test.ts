@@ -68,5 +68,6 @@ test('`decide --json` lists warnings about the latency table, even with --sites 
   expect(JSON.parse(stdout).warnings).toMatchObject([
     { kind: 'skipped', parameters: { name: 'Average' } },
     { kind: 'uneven' },
+    { kind: 'even-split' },
   ]);
 });

@@ -27,6 +27,7 @@ function pasted(text: string, sites?: readonly string[]) {
 const fromFile = (text: string) =>
   valueOf(files.resolveDecision(valueOf(files.readDecisionFile(text))));
 
+const EVEN_SPLIT = expect.stringContaining('has exactly half of the 6 replicas');
 const CITIES = ['Mumbai', 'Delhi', 'Bengaluru'];
 const CSV = 'Source,Mumbai,Delhi,Bengaluru\nMumbai,,30,25\nDelhi,30,,40.5\nBengaluru,25,40.5,\n';
 const MATRIX = [
@@ -128,6 +129,7 @@ describe('a table of round trips', () => {
     expect(warnings).toEqual([
       expect.stringContaining('over 10% apart'),
       expect.stringMatching(/^Mumbai–Delhi needs at least 11.5 ms.* One way, perhaps\?$/),
+      EVEN_SPLIT,
     ]);
   });
 
@@ -141,7 +143,20 @@ describe('a table of round trips', () => {
     expect(warnings).toEqual([
       expect.stringContaining('within B, 30 ms, is longer than the one to C'),
       expect.stringContaining('within C, 40 ms, is longer than the one to B'),
+      EVEN_SPLIT,
     ]);
+  });
+
+  test.each([
+    [[3, 3], { a: 'Mumbai', total: 6 }],
+    [[1, 3, 2], { a: 'Delhi', total: 6 }],
+    [[3, 2], undefined],
+    [[3, 3, 1], undefined],
+    [[2, 2, 2], undefined],
+  ])('warns only if one site holds exactly half of the replicas: %j', (replicas, parameters) => {
+    const sites = replicas.map((n, i) => ({ ...DEFAULT_DECISION.sites[i]!, replicas: n }));
+    const { warnings } = fromFile(JSON.stringify({ version: 1, kind: 'decision', sites }));
+    expect(warnings.find(({ kind }) => kind === 'even-split')?.parameters).toEqual(parameters);
   });
 
   test('with fifty regions is rejected as too large unless a subset of them is chosen', () => {
@@ -195,7 +210,7 @@ describe('a decision file', () => {
     );
     expect(decision).toMatchObject({ data: 'stock', deadline: 250_000, levels: ['RAFT'] });
     expect(decision.roundTripsMs[0]).toEqual([0.5, 27.6]);
-    expect(warnings.map(({ kind }) => kind)).toEqual(['estimated']);
+    expect(warnings.map(({ kind }) => kind)).toEqual(['estimated', 'even-split']);
   });
 
   test.each([

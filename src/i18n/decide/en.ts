@@ -244,6 +244,8 @@ export const en = {
       `${p.a}–${p.b} needs at least ${p.ms} ms at the speed of light in glass. One way, perhaps?`,
     'slow-within': (p: P<'a' | 'b' | 'within' | 'ms'>) =>
       `The round trip within ${p.a}, ${p.within} ms, is longer than the one to ${p.b}, so at most ${p.ms} ms is used. Are the cells in the right columns, and in ms?`,
+    'even-split': (p: P<'a' | 'total'>) =>
+      `${p.a} has exactly half of the ${p.total} replicas, so neither side has a majority when it is cut off. One replica in another data centre, with 0 requests, breaks the tie.`,
     estimated: (p: P<'a' | 'b' | 'ms'>) =>
       `${p.a}–${p.b} is assumed: ${p.ms} ms, at 2.4 ms per 100 km.`,
     skipped: (p: P<'name'>) => `“${p.name}” is not taken for a data centre.`,

@@ -239,6 +239,8 @@ export const hiLatn: DecideMessages = {
       `Fibre mein light ki speed par bhi ${p.a}–${p.b} mein kam se kam ${p.ms} ms lagte hain. Kahin yeh ek taraf ka time toh nahi?`,
     'slow-within': (p) =>
       `${p.a} ke andar ka round trip (${p.within} ms) ${p.b} tak ke round trip se lamba hai, isliye zyada se zyada ${p.ms} ms liya gaya hai. Kya cells sahi columns mein aur ms mein hain?`,
+    'even-split': (p) =>
+      `${p.total} mein se theek aadhe replicas ${p.a} mein hain, isliye uske katne par kisi bhi taraf majority nahi bachti. Kisi aur data centre mein 0 requests wala ek replica rakhne se yeh barabari toot jaati hai.`,
     estimated: (p) =>
       `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
     skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,
