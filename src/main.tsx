@@ -56,7 +56,8 @@ async function loadKeyHandler(): Promise<void> {
     document.removeEventListener('keydown', holdKey);
     attachKeys(app, screen, earlyKeys);
   } catch {
-    // Discard buffered keys, which would otherwise be replayed much too late.
+    // The key handler failed to load. Discard the key presses buffered for it, because a later retry would replay them
+    // much too late.
     earlyKeys.length = 0;
     addEventListener('keydown', () => void loadKeyHandler(), { once: true });
   }
@@ -85,7 +86,10 @@ async function fetchTheRest(): Promise<void> {
 for (const touch of ['pointerdown', 'keydown']) {
   addEventListener(touch, () => void fetchTheRest(), { once: true });
 }
-/** Without user input, still preload once the guided intro waits for the user or another run has loaded. */
+/**
+ * Preloads the rest of the app even if the user has not clicked or typed. It starts once the guided intro is waiting
+ * for the user, or once a run outside the intro has loaded.
+ */
 const stopWatching = app.store.subscribe(({ openingStep, asked, slice, embedded }) => {
   const isPlaying = openingStep !== null && (asked === null || asked === 'next');
   // Do not preload when embedded in another site, where the visitor may never use the app.

@@ -136,7 +136,10 @@ function randomRuns({ skip, runs }) {
   );
 }
 
-/** Returns the part's files that match `ending`. Without `paths`, returns [], which runs all files. */
+/**
+ * Returns the test files that `paths` selects and whose names match `ending`. If `paths` is absent, returns [], which
+ * makes the test runner run all files.
+ */
 function filesAt(paths, ending) {
   if (!paths) return [];
   const files = readdirSync(join(root, 'test'), { recursive: true })

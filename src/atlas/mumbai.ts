@@ -21,7 +21,10 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** The hosts on this landmass. If it has none, `follows` names the landmass whose hosts it uses. */
+  /**
+   * The hosts located on this landmass. A landmass without hosts can name another in `follows`, and is then treated as
+   * having that one's hosts.
+   */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }
@@ -112,7 +115,7 @@ export const MUMBAI: MapAtlas = {
       phone: { side: 'south', dx: 0.4, dy: 0.8 },
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
-    // On phones the label goes above the node: beside it, it would take a quarter of the map's width.
+    // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.
     vashi: {
       wide: { side: 'east', dx: 0, dy: 0.3 },
       phone: { side: 'north', dx: -4.8, dy: -2.2 },

@@ -58,8 +58,8 @@ export function firstFramePlugin(): Plugin {
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
-          // Keep the link but disable it: the browser does not fetch it, and lazy-loaded chunks see it and do not load
-          // the inlined styles again.
+          // This stylesheet is being inlined, but its `<link>` stays, disabled. The browser does not fetch a disabled
+          // link, and lazy-loaded chunks that find the link do not load the stylesheet again.
           page = page.replace(link, '<link disabled$1>');
           styles += String(file.source);
           delete bundle?.[file.fileName];

@@ -2,8 +2,8 @@
 import type { Rolldown } from 'vite';
 
 /**
- * Chunk of everything that `main.tsx` imports, directly or not. The engine and d3 are excluded so that only their
- * used parts are loaded, and the service worker because it is a separate entry.
+ * The bundle's first chunk: everything that `main.tsx` imports, directly or not. The engine and d3 are left out so that
+ * only the parts in use are loaded. The service worker is left out because it is a separate entry.
  */
 export const FIRST_LOAD: Rolldown.CodeSplittingGroup = {
   name: 'first',

@@ -8,8 +8,8 @@ import type { Plugin } from 'vite';
 const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
- * Feature detection. `toSorted` tests for ES2023. The others are the required feature that each browser shipped
- * last: `color-mix()` in Chrome, `:has()` in Firefox, the `lh` unit in Safari.
+ * A script that removes the old-browser notice if the browser is recent enough. `toSorted` tests for ES2023. The CSS
+ * tests cover the last required feature to ship in Chrome (`color-mix()`), Firefox (`:has()`) and Safari (`lh`).
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');

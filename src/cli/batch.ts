@@ -24,7 +24,10 @@ export interface BatchReport {
   readonly asShipped?: true;
 }
 
-/** Warns that some runs skipped requests or hit a key's size limit. Details are from the first such run. */
+/**
+ * A warning that some runs skipped requests or hit a key's size limit. `runs` counts those runs; `seed` and the
+ * inherited fields describe the first of them.
+ */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
   readonly runs: number;
@@ -84,7 +87,8 @@ function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: num
   return {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Omit `reasons` (failure counts): a run lists no zero counts, so the mean over runs would be too high.
+    // Leave `reasons` (the failure counts by reason) out of the averages. A run omits the reasons whose count is zero,
+    // so their mean over all runs would be too high.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
     undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },
     read: read.map((micros) => micros / 1000),

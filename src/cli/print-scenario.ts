@@ -9,7 +9,8 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // Omit the scenario's strategies (alternative configurations) if one is applied or the settings invalidate them.
+  // `strategies` are the scenario's named alternative configurations. Leave them out if the run has already applied
+  // one, or if the run's settings have made them invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -17,7 +18,10 @@ export function scenarioText(run: Run): string {
   return indented.length <= LIMITS.text ? indented : `${JSON.stringify(file)}\n`;
 }
 
-/** Updates each invariant's `promisedIn` (the modes that guarantee it) to reflect the run's settings. */
+/**
+ * Updates `promisedIn`, the list of modes that guarantee an invariant, for each of the scenario's invariants. The run's
+ * settings can change whether its own mode gives that guarantee.
+ */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;
   const mode = modeOf(scenario);

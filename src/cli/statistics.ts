@@ -55,7 +55,7 @@ export function numericLeaves(report: object): Map<string, number> {
     if (typeof value !== 'object' || value === null) return;
     for (const [name, part] of Object.entries(value)) {
       const label = Array.isArray(value) ? (part as { readonly name?: string }).name : name;
-      // Skip unnamed list items, which are not comparable between runs.
+      // Skip array items that have no `name`, because they cannot be matched up between the reports of different runs.
       if (label === undefined) continue;
       walk(part, path === '' || path === 'metrics' ? label : `${path}.${label}`);
     }

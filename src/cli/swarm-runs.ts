@@ -24,7 +24,10 @@ export interface SwarmRequest {
   readonly runs: number;
   /** If set, check only this property: the one that the injected bug violates. */
   readonly only: string | undefined;
-  /** Whether to build a link for the first failure. Shrinking the faults is slow. */
+  /**
+   * Whether to build a link that replays the first failing run. This is optional because the run's faults are first
+   * shrunk to a minimal set, which is slow.
+   */
   readonly links: boolean;
 }
 

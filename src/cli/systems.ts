@@ -41,7 +41,10 @@ interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
   readonly says: string;
 }
 
-/** Runs the `systems` command. The exit code is 1 if any claim fails. */
+/**
+ * Runs the `systems` command, which measures the case studies and compares the results with their expected ranges. The
+ * exit code is 1 if any result is out of range.
+ */
 export async function systems(
   argv: readonly string[],
   invocation = NPM_RUN,
@@ -111,7 +114,10 @@ export async function systems(
   };
 }
 
-/** Default label for a claim without a description: its metric and the configuration it is measured in. */
+/**
+ * The label for an expected result (claim) that has no description: the name of its metric, followed by the strategy
+ * and variant under which it is measured.
+ */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,

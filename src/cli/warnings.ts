@@ -26,7 +26,8 @@ export function warningsOf(
   words: CliWords,
 ): readonly Warning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // Only warnings that arise without CLI options can point to a line in the scenario's file.
+  // A warning may come from the scenario file or from a command-line option. Only those that also arise without the
+  // options (`own`) get a line number in the file.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
     text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
@@ -57,7 +58,8 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Turn off `--as-shipped` (the real systems' defaults) to see only the levels that the scenario sets.
+  // Turn off `--as-shipped`, which applies real databases' default settings, so that only the consistency levels set by
+  // the scenario itself remain.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

@@ -1,4 +1,7 @@
-/** Deprecated aliases for released names. In `A as B`, use `A`. */
+/**
+ * Deprecated names, kept so that code written against earlier releases still compiles. In each `A as B`, `B` is the
+ * deprecated name and `A` is its replacement.
+ */
 export {
   type OrderCycle as Contradiction,
   reindexCycle as placedIn,

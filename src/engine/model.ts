@@ -50,7 +50,10 @@ const FIRST_CALL = (CALLERS + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
-/** Returns `time` as a V8 small integer if it fits. Boxed floats make messages and records a third larger. */
+/**
+ * Returns `time` unchanged, but as a 32-bit integer if it fits, which V8 can store inline. A time stored as a
+ * heap-allocated float makes a message or record a third larger.
+ */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
 /** Returns `list` plus `item` in an array of exact size; `[...list, item]` over-allocates. */
@@ -66,7 +69,7 @@ export type Json =
   | readonly Json[]
   | { readonly [name: string]: Json };
 
-/** A version's payload, without its id. */
+/** The data that one version of a key holds, without the version's id. */
 export interface Content {
   /** The numeric value, such as a wallet's balance in whole rupees. Null if absent or deleted. */
   readonly data: number | null;
@@ -74,7 +77,10 @@ export interface Content {
   readonly is?: Json;
 }
 
-/** True if the content has only `data`, so it can be copied without a much slower spread. */
+/**
+ * True if `data` is the content's only field. Callers can then copy that field directly, which is much faster than an
+ * object spread.
+ */
 export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
 
 export interface Value extends Content {
@@ -111,7 +117,10 @@ export interface Replacement {
   readonly amount: number;
 }
 
-/** A position in a replicated log that may fork: the rank of the branch, and the index within it. */
+/**
+ * A position in a replicated log that can fork into branches. Positions are compared first by the branch's rank, then
+ * by the index within that branch.
+ */
 export type LogPosition = readonly [branch: number, index: number];
 export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
   (a[0] - b[0] || a[1] - b[1]) < 0;
@@ -130,8 +139,8 @@ export interface Request {
 }
 
 /**
- * `declined`: processed and answered with no. `failed`: refused before any effect. `unknown`: may or may not take
- * effect.
+ * `declined`: the request was processed and the answer was no. `failed`: it was refused before it had any effect.
+ * `unknown`: it may or may not take effect.
  */
 export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
 
@@ -175,7 +184,10 @@ export interface Reply {
   readonly limit?: number;
 }
 
-/** A message's purpose. It picks the message's shape on the map and salts its random delay and loss. */
+/**
+ * What a message is for. The class determines the message's shape on the map, and is part of the key from which its
+ * random delay and loss are drawn.
+ */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 export interface ProtocolTypes {
@@ -231,15 +243,21 @@ export type Input<T extends ProtocolTypes> =
       readonly kind: 'takeover';
       readonly now: Micros;
       readonly steady?: Micros;
-      /** The new voters, including this replica. */
+      /** The replicas that vote after this forced takeover of leadership. They include this replica. */
       readonly members: readonly ReplicaId[];
       /** Delay after the takeover before the new leader serves requests. */
       readonly delay: Micros;
       /** Positive sequence number of the operator's request. A later request has a higher one. */
       readonly order?: number;
-      /** The highest epoch found on any replica. The takeover's new epoch must exceed it. */
+      /**
+       * Each forced takeover of leadership gets a number, its epoch. This is the highest epoch found on any replica,
+       * which the new takeover's epoch must exceed.
+       */
       readonly after?: number;
-      /** Set if the replica is already the leader. Any other replica's takeover from the same epoch then wins. */
+      /**
+       * Set if the replica taking over is already the leader. Such a takeover has lower priority: it loses to a
+       * takeover that any other replica starts from the same epoch.
+       */
       readonly yields?: true;
     }
   | {
@@ -312,7 +330,10 @@ export interface ReplicaFacts {
 export interface HeldVersion {
   readonly key: Key;
   readonly value: Value;
-  /** Rank for conflict resolution; the greater wins. Raft: log index. Dynamo: LWW (time, replica). */
+  /**
+   * Decides conflicts between versions: the greater stamp wins. Under Raft it is the version's position in the log.
+   * Under Dynamo it is the last-write-wins pair (time, replica).
+   */
   readonly stamp: readonly [number, number];
   /** The version that an update or compare-and-set read, if the protocol records it. */
   readonly seen?: Value | null;
@@ -320,7 +341,10 @@ export interface HeldVersion {
   readonly merged?: readonly number[];
 }
 
-/** A decision needs a majority of every group. There are two groups during joint consensus. */
+/**
+ * The sets of replicas that vote. A decision needs a majority in every set. There are two sets, the old and the new
+ * voters, during Raft's joint consensus.
+ */
 export interface VoterGroups {
   readonly groups: readonly (readonly ReplicaId[])[];
   readonly since: number;
@@ -345,9 +369,15 @@ export interface ReplicaStorage<T extends ProtocolTypes> {
 
 /** A log that can fork and roll back applied entries, as after a forced takeover or in a blockchain. */
 export interface Branches<T extends ProtocolTypes> {
-  /** Rank of the replica's log branch; the highest survives a reconnection. 0 if no fork is possible yet. */
+  /**
+   * Ranks this replica's copy of a log that may have forked. When the replicas reconnect, the copy with the highest
+   * rank survives. 0 if the log cannot have forked yet.
+   */
   rank(replica: ReplicaStorage<T>): number;
-  /** The client operations on the replica's branch, in order, from log index `from` on. Includes compacted entries. */
+  /**
+   * The ids of the client operations in this replica's copy of the log, in order, starting at log index `from`. Entries
+   * that were compacted into a snapshot are included.
+   */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
 }
 
@@ -362,21 +392,24 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   bytes(message: T['Message']): number;
   messageClass(message: T['Message']): MessageClass;
   /**
-   * Processing time for a message on a host that takes `unit` per request; 0 bypasses the queue. Defaults to
-   * `unit`.
+   * How long a host takes to process this message, given that it takes `unit` for a client request. A result of 0 lets
+   * the message bypass the host's queue. If this is undefined, every message takes `unit`.
    */
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
   /** The reply to send when a full queue rejects this message; null for none. */
   refusal?(message: T['Message']): T['Message'] | null;
-  /** True if the message must not be duplicated: the client could hear of one copy's refusal while the other applies. */
+  /**
+   * True if the network must never duplicate this message. With two copies, the client could be told that its request
+   * was refused while the other copy takes effect.
+   */
   once?(message: T['Message']): boolean;
   /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
   carries(message: T['Message']): readonly VersionId[];
   /** The client operation this message serves, or 0 (heartbeats, votes, background repair). */
   serves(message: T['Message']): OperationId;
   /**
-   * Optional fast path for the trace hash: the message's top-level numbers in order, with `true` as 1. If null or
-   * absent, the trace finds them itself.
+   * Optional shortcut for hashing a message into the run's trace. Returns the values of its top-level numeric fields in
+   * order, with `true` as 1. If it is absent or returns null, the hasher scans the fields itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
@@ -396,25 +429,14 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
-  /** The target membership, as known to this replica. Absent if the protocol cannot be reconfigured. */
+  /**
+   * The replicas that the latest requested membership change should make the voters, as far as this replica knows.
+   * Absent if the protocol has no membership changes.
+   */
   wanted?(state: T['State']): readonly ReplicaId[];
-  /** Absent if the protocol never rolls back an applied entry. */
+  /**
+   * Describes how the protocol's log can fork, e.g. in a blockchain. Absent if the protocol never rolls back an applied
+   * entry.
+   */
   readonly branches?: Branches<T>;
-}
-
-/** The state machine that Raft replicates. `apply` mutates `state` and must be deterministic and total. */
-export interface StateMachine<S extends object = object> {
-  initial(): S;
-  /** True if the state machine deduplicates this request itself, so no client session is needed. */
-  remembers?(request: Request): boolean;
-  /** Applies the command logged at `index` in `term`. Raft fills in the reply's `answeredBy`. */
-  apply(state: S, request: Request, index: number, term: number): Reply;
-  read(state: S, op: Operation): Reply;
-  clone(state: S): S;
-  /** A plain, immutable value from which `restore` rebuilds the state. */
-  snapshot(state: S): unknown;
-  restore(snapshot: unknown): S;
-  versions(state: S): readonly HeldVersion[];
-  /** Optional fast lookup of one key's entry in `versions`. */
-  versionOf?(state: S, key: Key): HeldVersion | undefined;
 }

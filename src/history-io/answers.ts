@@ -14,7 +14,7 @@ export function withWholeSteps(value: unknown): unknown {
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
 }
 
-/** Per model: the operation for which nil means empty, and the empty value to use. */
+/** For each model: the operation whose `nil` result means "empty", and the empty value that replaces that `nil`. */
 const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>> = {
   'kv-append': ['get', ''],
   set: ['read', []],

@@ -1,4 +1,7 @@
-/** Builds a history event by event. Any malformed event, such as a completion without an invocation, rejects it. */
+/**
+ * Builds a history one event at a time. A single malformed event, such as a completion without an invocation, makes the
+ * whole history invalid.
+ */
 import { isTransactional } from '../engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../engine/index.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
@@ -43,7 +46,10 @@ export interface HistoryMetadata {
 
 export interface BuiltHistory {
   readonly history: RecordedHistory;
-  /** Candidate initial states, for the history or per key. Empty if the file gives the initial state. */
+  /**
+   * Possible initial states, either of the whole history or of each key, for a file that does not state one. Empty if
+   * the file states the initial state.
+   */
   readonly beginnings: readonly InitialCandidates[];
   /** All models that accept the history's operations. Empty if a model was specified. */
   readonly fits: readonly RecordedModel[];
@@ -75,7 +81,10 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Set if the first transaction had no invocation: the error to throw if a later event is an invocation. */
+  /**
+   * The error to throw if an invocation event appears later. It is set when the history's first transaction has no
+   * invocation event, because the rest must then have none either.
+   */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -164,7 +173,8 @@ export class HistoryBuilder {
     const events = this.events.map((event) => spelledOut(model, event));
     events.forEach((event, at) => this.check(model, event, at));
     compareAnswers(events, this.lines, this.warnings);
-    // A null `init` is a value only for registers; for other models it means unspecified.
+    // For a register, `init: null` states that the initial value is null. For other models, it means that no initial
+    // state was given.
     const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
     const absent = this.absentKeys();
     const possible = hasInit ? [] : initialCandidates(model, events, absent, named !== undefined);
@@ -190,11 +200,15 @@ export class HistoryBuilder {
     };
   }
 
-  /** Keys that failed operations reported as not found. Warns if one was known to exist, which the checker would miss. */
+  /**
+   * Returns the keys for which an operation failed with "not found". Adds a warning if such a key was already known to
+   * exist, because the checker ignores failed operations and would miss that anomaly.
+   */
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing`: keys known to exist from a write or read. `before`: that state when each process last invoked.
+    // `existing` maps each key known to exist to the kind of operation that proved it. `before` holds, for each
+    // process, what `existing` said about the key of its latest operation when that was invoked.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -246,7 +260,8 @@ export class HistoryBuilder {
       }
       const { key, line: since } = asked.get(process)!;
       const same = pair !== null && String(pair[0]) === key;
-      // A failure may carry an error instead of the value, but an `ok` must name the invoked key.
+      // `same` is true if this completion event has the same key as its invocation. An `ok` event must have it. A
+      // failed event need not, because its value may be an error instead of a [key, value] pair.
       if (!same && type === 'ok') {
         const answered = pair === null ? inputExcerpt(value) : `${f} ${inputExcerpt(pair[0])}`;
         const parameters = {
@@ -279,7 +294,9 @@ function keyedValue({ f, value }: RecordedEvent): readonly [unknown, unknown] | 
   return f === 'cas' && rest.length === 2 ? [key, rest] : null;
 }
 
-/** True if all operations are transactions labelled `read` or `write` instead of `txn`. */
+/**
+ * True if every operation holds a transaction as its value, but is named `read` or `write` instead of the usual `txn`.
+ */
 const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
   events.every(
     ({ type, f, value }) =>
@@ -290,8 +307,8 @@ const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
 const asTransaction = (event: RecordedEvent): RecordedEvent => ({ ...event, f: 'txn' });
 
 /**
- * True if all values are [key, value] pairs and some invocation proves it: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn
- * `[7 [[:r 1 nil]]]`.
+ * True if the history uses Jepsen's independent keys, where every value is a [key, value] pair. At least one invocation
+ * must be unmistakably so: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r 1 nil]]]`.
  */
 function isIndependent(events: readonly RecordedEvent[]): boolean {
   let isShown = false;
@@ -308,7 +325,10 @@ function isIndependent(events: readonly RecordedEvent[]): boolean {
 const subject = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 
-/** Validates a raw event. Elle's test histories may omit `f` and `process`; each such transaction gets a new process. */
+/**
+ * Validates a raw event. Histories from the tests of Elle (Jepsen's transaction checker) may omit `f` and `process`. A
+ * transaction without a process is assigned a new one of its own.
+ */
 function checked(
   raw: RawEvent,
   line: number,

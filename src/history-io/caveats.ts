@@ -24,7 +24,10 @@ const READS: readonly unknown[] = ['read', 'r', 'get', 'dequeue', 'drain'];
 const isRead = ({ f, value }: RecordedEvent): boolean =>
   READS.includes(f) || (isTransaction(value) && value.some(([step]) => READS.includes(step)));
 
-/** Warns if the check's result depends on whether a suspicious value is accepted as the initial one. */
+/**
+ * A history may read a value that was never written, which is either the initial value or a bug. Warns if the verdict
+ * depends on which of the two the checker assumed.
+ */
 export function initialWarnings(
   beginnings: readonly InitialCandidates[],
   init: unknown,
@@ -71,7 +74,10 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
   counter: 'eventual-counter',
 };
 
-/** For a set or counter history: its eventual-consistency model if the history satisfies that, else null. */
+/**
+ * Checks a set or counter history against the eventually consistent variant of its model. Returns that variant if the
+ * history satisfies it, and null otherwise.
+ */
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
   if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;

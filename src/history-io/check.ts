@@ -55,7 +55,10 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         | 'ambiguous'
         | 'unsettled'
         | 'behind';
-      /** The initial state used. `assumed` repeats it if it was inferred rather than given by the file. */
+      /**
+       * The initial state with which the history was checked. If it was inferred rather than given in the file,
+       * `assumed` holds it too.
+       */
       readonly init: unknown;
       readonly assumed: { readonly value: unknown } | null;
       readonly judgement: Omit<Judgement, 'model'> & {
@@ -72,7 +75,10 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       readonly explanation: Explanation | null;
       /** Line of the first violating event. Null if there is none or the history is on a single line. */
       readonly badLine: number | null;
-      /** For a set or counter not found linearizable: the eventual model that it satisfies, if any. */
+      /**
+       * For a set or counter history that was not shown to be linearizable: the weaker, eventually consistent model
+       * that it does satisfy. Null if there is none.
+       */
       readonly converges: RecordedModel | null;
       readonly warnings: readonly RecordWarning[];
     }
@@ -113,7 +119,10 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   };
 }
 
-/** Invariant violations that already disprove linearizability, so the search need only locate the first bad event. */
+/**
+ * The kinds of invariant violation that by themselves prove a history non-linearizable. After one of these, the
+ * linearizability search is needed only to locate the first violating event.
+ */
 const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
 const STEPS_TO_LOCATE = 200_000;
 
@@ -165,7 +174,10 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
   return { ...proof, operations: members, flaw: flaw ?? proof.flaw };
 }
 
-/** Result for a history that is not checked: ok for the model `unchecked`, unknown for the model `merging`. */
+/**
+ * The result for a history of CRDTs or payments, to which linearizability does not apply. The verdict is `ok` if the
+ * history's model is `unchecked`, and `unknown` if it is `merging`, an older name for CRDT histories.
+ */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;
   const isMerging = model === 'merging';
@@ -209,7 +221,10 @@ const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgeme
 
 type HistoryRecord = ReadRecord & { readonly kind: 'history' };
 
-/** If the initial state is unknown, picks the most favourable candidate, so a wrong guess causes no violation. */
+/**
+ * If the history's initial state is unknown, picks the candidate state under which the history fares best, so that a
+ * wrong guess does not cause a false violation.
+ */
 function withBestInitialState(
   { history, beginnings }: HistoryRecord,
   options: JudgeOptions,
@@ -230,13 +245,17 @@ function withBestInitialState(
   return { ...history, init: { ...(history.init as object), ...Object.fromEntries(best) } };
 }
 
-/** The initial value under which the longest prefix is valid. Ties go to the more likely value. */
+/**
+ * Tries each of `values` as the history's initial value, and returns the one with which the history stays valid the
+ * longest. `values` is ordered most likely first, and the earlier one wins a tie.
+ */
 function bestOf(history: RecordedHistory, values: readonly unknown[], options: JudgeOptions) {
   let best = values[0];
   let latest = -1;
   for (const init of values) {
     const found = judged({ ...history, init }, { ...options, explained: false });
-    // Prefer an initial value for which the check is inconclusive to any that leads to a violation.
+    // `until` is how many events are valid under this initial value. An inconclusive check counts as valid to the end,
+    // so it beats any initial value that leads to a violation.
     const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
     if (until > latest || found.verdict === 'ok') best = init;
     latest = Math.max(latest, until);
@@ -283,7 +302,8 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
   if (found === null) {
     return broken(new RecordError('not-causal', line, { model: history.model }), id);
   }
-  // If the causal check ran out of budget, check linearizability, which implies it and can be checked per key.
+  // If the causal consistency check ran out of its search budget, try linearizability instead. It can be checked one
+  // key at a time, and a linearizable history is always causally consistent.
   const isLinearizable =
     found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
   const { verdict, why, proof } = isLinearizable ? IMPLIED : found;
@@ -323,7 +343,10 @@ export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
   return worst(Object.values(judged.verdicts));
 }
 
-/** The verdict shown to users: an unchecked history counts as unknown rather than ok. */
+/**
+ * The verdict shown to users. A history whose model has no linearizability check (`isUnchecked`) is reported as unknown
+ * rather than ok.
+ */
 export const findingOf = (judged: JudgedRecord): Verdict | 'broken' =>
   judged.kind === 'history' && isUnchecked(judged.judgement.model)
     ? 'unknown'

@@ -115,7 +115,8 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // Without brackets the history fills the whole file, so after an error there is nothing left to parse.
+      // A history in brackets can fail on its own while parsing continues with the next. One without brackets is the
+      // whole file, so rethrow the error.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

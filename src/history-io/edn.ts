@@ -17,7 +17,10 @@ export type Edn =
   | readonly Edn[]
   | { readonly [name: string]: Edn };
 
-/** An EDN symbol. Jepsen writes symbols in error fields; elsewhere one is probably a corrupted `nil` or keyword. */
+/**
+ * An EDN symbol (an unquoted word). Jepsen writes symbols in error fields. A symbol anywhere else is probably a
+ * corrupted `nil` or keyword.
+ */
 export class BareWord {
   readonly word: string;
 
@@ -95,7 +98,10 @@ export class EdnText {
     });
   }
 
-  /** Enters a list of lists or maps. Returns false if the next value is not one, or null if more input is needed. */
+  /**
+   * If the next value is a list whose items are themselves lists or maps, moves past its opening bracket and returns
+   * true. Returns false for any other value, and null if more input is needed to tell.
+   */
   enter(): boolean | null {
     return this.atomically(() => {
       const from = this.at;
@@ -151,7 +157,8 @@ export class EdnText {
 
   private lineAt(position: number): number {
     if (position < this.counted) {
-      // Count lines backwards. Only error messages need this, to locate an opening bracket.
+      // `position` lies before the point up to which lines were counted, so count backwards. This happens only when an
+      // error message needs the line of an earlier opening bracket.
       return this.line - newlines(this.text, position, this.counted);
     }
     this.line += newlines(this.text, this.counted, position);
@@ -176,7 +183,8 @@ export class EdnText {
     for (;;) {
       let code = this.text.charCodeAt(this.at);
       while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.at);
-      // Fast path: `"` and the ASCII characters after `#`, except `;`, never start whitespace or a comment.
+      // Fast path: return at once if the character cannot start whitespace or a comment. That holds for `"` (34), and
+      // for every ASCII character after `#` (35) except `;` (59).
       if (code === 34 || (code > 35 && code !== 59 && code < 128)) return;
       this.match(SPACE);
       if (this.text[this.at] === ';') {
@@ -221,7 +229,10 @@ export class EdnText {
     return known === undefined ? this.refuse(token, from) : known;
   }
 
-  /** Fast path for plain integers. Returns null for other tokens, over 15 digits, or a possibly incomplete number. */
+  /**
+   * Fast path for plain integers. Returns null, leaving the token to the general parser, if it is not such an integer,
+   * has over 15 digits, or may continue in the next chunk of input.
+   */
   private wholeNumber(): number | null {
     const { text, at: from } = this;
     let [at, value] = [from, 0];
@@ -335,7 +346,10 @@ function newlines(text: string, from: number, to: number): number {
   return count;
 }
 
-/** Returns `value`, or throws if it contains a symbol, which would otherwise pass for data. */
+/**
+ * Returns `value`, or throws if it contains an EDN symbol (a bare word without quotes or a colon), which could
+ * otherwise be mistaken for a data value.
+ */
 export function rejectSymbols<T extends Edn | undefined>(value: T, line: number): T {
   if (value instanceof BareWord)
     throw new RecordError('not-edn', line, { text: inputExcerpt(value.word) });

@@ -24,7 +24,10 @@ export interface ExplainedRecordOperation {
 }
 
 export interface Explanation {
-  /** If `contradiction` is set, the first operation must come both after and before the second. */
+  /**
+   * The operations that the explanation mentions. If `contradiction` is set, it shows that the first of them would have
+   * to come both before and after the second.
+   */
   readonly operations: readonly ExplainedRecordOperation[];
   readonly contradiction: OrderCycle | null;
   /**
@@ -48,7 +51,10 @@ export interface Explanation {
   /** Index of the offending operation. `fine` lists the results that it could validly have returned. */
   readonly blame: number;
   readonly fine: readonly unknown[];
-  /** The set element or counter sum that `flaw` refers to. */
+  /**
+   * For a violation in a set or a counter: the set element or the counter total that was wrong. `flaw` says in what
+   * way.
+   */
   readonly value?: unknown;
 }
 
@@ -63,11 +69,17 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
   'incompatible-order': 'disorder',
 };
 
-/** The `flaw` for an anomaly that a single read reveals, or null for a cycle anomaly. */
+/**
+ * Returns the `flaw` to show in the explanation of an anomaly that a single read reveals. Returns null for an anomaly
+ * that is a dependency cycle.
+ */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
-/** `operations` must list all operations of the history. */
+/**
+ * Builds the explanation of a violation from its witness. The witness refers to operations by index, so `operations`
+ * must be the whole history.
+ */
 export function explainHistory(
   { operations: members, edges, blame, fine }: Witness,
   operations: readonly RecordedOperation[],
@@ -84,7 +96,10 @@ function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): b
   return type === 'fail' && f !== 'read' && JSON.stringify(made) === JSON.stringify(value);
 }
 
-/** Explanation without a proof: names only the operation whose completion at `firstBad` left no valid order. */
+/**
+ * Explains a violation for which no proof was found. It names only one operation: the one that completes at event index
+ * `firstBad`, after which the history is no longer linearizable.
+ */
 export function explainUnproven(
   firstBad: number,
   operations: readonly RecordedOperation[],
@@ -148,14 +163,14 @@ export function explainTransactions(
 }
 
 /**
- * If a cycle is due to one reader that saw write A but returned an older value, restates it more readably as "the
- * reader comes both after and before A".
+ * Rewrites a dependency cycle to make it easier to read. It applies when a single reader saw write A but returned an
+ * older value. The new cycle says that this reader must come both after A and before A.
  */
 function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);
   if (old === undefined || others.length > 0) return cycle;
   const { from, to, reader } = old;
-  // The initial value has no writer.
+  // `to` is negative if the replaced value was the initial one, which no operation wrote. Omit `replaced` in that case.
   const written = to < 0 ? {} : { replaced: to };
   return [...support, { from: reader!, to: from, why: 'overwrite', ...written }];
 }

@@ -16,11 +16,17 @@ export interface InitialCandidates {
 export interface SuspectInitialValue {
   readonly key: string | null;
   readonly value: unknown;
-  /** True if the value is treated as a bug. */
+  /**
+   * True if the value is not accepted as the key's initial value, so that reading it counts as a bug in the system
+   * under test.
+   */
   readonly isRejected: boolean;
 }
 
-/** Infers possible initial states. `absent`: keys reported as not found. `isNamed`: the model was given, not inferred. */
+/**
+ * Infers from a history which initial states are possible. `absent` holds the keys that some operation reported as not
+ * found. `isNamed` is true if the data model was specified rather than inferred.
+ */
 export function initialCandidates(
   model: RecordedModel,
   events: readonly RecordedEvent[],
@@ -41,12 +47,13 @@ export function initialCandidates(
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
     const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
-    // If a key was found absent, its initial value is nil, unless nil was written to it.
+    // If nil was never written to the key, then finding the key absent or reading nil means that its initial value was
+    // nil.
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // In Jepsen's model a nil read means "unknown". If that model was only inferred, take a nil first read to mean
-      // "empty".
+      // In Jepsen's register model, a read of nil means "value unknown". But if that model was guessed rather than
+      // specified, and the first result is a nil read, assume that the register started empty.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -67,13 +74,16 @@ export function initialCandidates(
 type KeysByValue = Map<string, Set<string | null>>;
 
 /**
- * Tracks the keys that each value was written to, and those it was read from before being written there. Feed events in
- * order.
+ * For each value, tracks which keys it was written to, and which keys returned it in a read before it had been written
+ * to them. Events must be fed in history order.
  */
 class Origins {
   private readonly given: KeysByValue = new Map();
   private readonly unwritten: KeysByValue = new Map();
-  /** Values read before they were written to any key, such as a common initial 0. */
+  /**
+   * The values that were read before any write of them to any key. An example is an initial value of 0 that all keys
+   * share.
+   */
   private readonly early = new Set<string>();
 
   written(key: string | null, value: unknown): void {
@@ -97,7 +107,10 @@ class Origins {
     return this.unwritten.get(JSON.stringify(value))?.has(key) === true;
   }
 
-  /** True if the value was written only to other keys and never read before that: the store mixed up keys. */
+  /**
+   * True if `value` seems to belong to another key, which suggests that the store mixed up keys: it was written only to
+   * other keys, and no read returned it before that write.
+   */
   isAnothers(key: string | null, value: unknown): boolean {
     const name = JSON.stringify(value);
     const isWritten = value !== null && this.given.has(name);
@@ -105,7 +118,8 @@ class Origins {
   }
 
   /**
-   * Flags a candidate initial value that was first written to another key, which suggests that the store mixed up keys.
+   * Returns a doubt about `value` as this key's initial value, if the history wrote that value to another key before it
+   * was read here. That suggests that the store mixed up its keys. Otherwise returns null.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
@@ -142,8 +156,8 @@ const EMPTY_STATE: Partial<Record<RecordedModel, unknown>> = {
 };
 
 /**
- * A register's candidate initial values, likeliest first: values read before any write completed, nil, then values that
- * an early cas expected.
+ * Guesses a register's initial value. Returns the candidates, likeliest first: values that were read before any write
+ * completed, then nil, then values that an early compare-and-set expected.
  */
 function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   const changed = new Set<string | null>();
@@ -182,14 +196,18 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // Ignore the new value of a failed cas: the cas may have failed because the register already held it.
+    // Only a failed write rules its value out as the initial value. A failed cas does not: it may have failed because
+    // the register already held its new value.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
   return failed;
 }
 
-/** Initial state of a multi-register: the values that transactions read before they were written. */
+/**
+ * Infers the initial state of a history over several registers: if a transaction read a value before anyone wrote it,
+ * that value is taken as the key's initial one.
+ */
 function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   const origins = new Origins();
   const table = new Map<string, unknown>();
@@ -210,7 +228,10 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   return { key: null, values: [Object.fromEntries(possible)], doubts };
 }
 
-/** Maximum number of transfers concurrent with the first read. Every subset of them is tried. */
+/**
+ * To infer the initial balances, every subset of the transfers that overlap the first read is tried. The inference
+ * gives up if more than this many overlap it.
+ */
 const DOUBTFUL = 3;
 
 interface Transfer {
@@ -220,8 +241,8 @@ interface Transfer {
 }
 
 /**
- * Candidate initial balances: the first read with earlier transfers, and each subset of concurrent ones, undone.
- * Returns [null] if too many are concurrent.
+ * Guesses the initial balances by undoing transfers from the first read's result. Earlier transfers are always undone;
+ * each subset of the concurrent ones gives one candidate. Returns [null] if too many are concurrent.
  */
 function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');

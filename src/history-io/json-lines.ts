@@ -36,7 +36,10 @@ export class JsonLines implements Notation {
   /** True if the lines are items of one JSON array. */
   private isList = false;
   private readonly operations = new PorcupineHistory(this.loose);
-  /** The error for the first unparsable line. It invalidates a one-event-per-line history, which may lack an event. */
+  /**
+   * The error for the first line that could not be parsed. If the file has one event per line, the whole history is
+   * then rejected, because that line may have been one of its events.
+   */
   private unread: ReadRecord | null = null;
 
   constructor(options: ReadOptions) {
@@ -75,7 +78,8 @@ export class JsonLines implements Notation {
     if (this.spread) this.spread.push(text);
     if (this.spread || REMARK.test(text)) return [];
     if (this.empty && /^\s*[[{]+\s*$/.test(text)) {
-      // Pad with blank lines to keep line numbers correct.
+      // This line opens a JSON document that spans many lines, which `spread` collects. Put an empty line in place of
+      // each earlier line, so that line numbers still match the file.
       this.spread = [...Array.from({ length: line - 1 }, () => ''), text];
       this.empty = false;
       return [];
@@ -149,11 +153,13 @@ export class JsonLines implements Notation {
         known: MODELS.join(', '),
       });
     }
-    // The whole history is on one line, so events are identified by index instead.
+    // This record holds a whole history on one line of the file, so errors identify an event by its index instead of a
+    // line number.
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;
-    // Without an id or model this is Jepsen's format, so auto-detect whether values are [key, value] pairs.
+    // A record with no `id` or model is taken to be in Jepsen's format. `independent` is then left undefined, so that
+    // the builder detects whether the values are [key, value] pairs.
     const independent = 'id' in fields || isDeclared ? false : undefined;
     const said = { id, model: asked ?? model, init: begun, independent, isDeclared };
     try {

@@ -14,7 +14,10 @@ import type { Notation, ReadOptions, ReadRecord } from './record.ts';
 const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+(.*))?$/;
 /** Matches lines that look like Jepsen events, even if malformed. */
 const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
-/** Matches a Porcupine log line, which has no timestamp. Porcupine treats a failed cas more strictly than Jepsen. */
+/**
+ * Recognises Porcupine's log lines, which unlike Jepsen's have no timestamp. The origin of a log matters because
+ * Porcupine treats a failed cas more strictly than Jepsen does.
+ */
 const PORCUPINES = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
 

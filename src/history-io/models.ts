@@ -17,7 +17,7 @@ export type ValueShape =
 interface Carries {
   /** Shape of the invocation's value. Ignored for reads. */
   readonly asked: ValueShape;
-  /** Shape of the `ok` completion's value. */
+  /** The shape that the `value` of the operation's `ok` (completion) event must have. */
   readonly answered: ValueShape;
 }
 
@@ -107,7 +107,10 @@ export const isTransaction = (value: unknown): value is readonly Step[] =>
   value.length > 0 &&
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
-/** Returns null if the event fits the model, else the expected value shape (null for an unknown operation). */
+/**
+ * Checks an event against the data model, and returns null if it fits. Otherwise returns `{ expected }`, which holds
+ * the shape that the value should have, or null if the model has no such operation.
+ */
 export function misfit(
   model: RecordedModel,
   { type, f, value }: RecordedEvent,

@@ -77,7 +77,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // A read with a value, or a write without one, shows that the operation codes differ from Porcupine's example.
+  // Numeric operation codes are interpreted as in Porcupine's example. If that yields a read with a value, or a write
+  // without one, the file must number its operations differently.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -96,7 +97,10 @@ export interface Answer {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
-  /** Set if the status text is unrecognized: the status to assume if that text is a real reply rather than a timeout. */
+  /**
+   * Set only if the file's status text is not recognized, so that it could mean either a reply or a timeout. This is
+   * the status to use if it means a reply.
+   */
   readonly ifAnswered?: Status;
 }
 
@@ -120,7 +124,10 @@ interface Stated {
   readonly text: string;
   /** The parsed status; null if the field's value is not recognized. */
   readonly status: Status | null;
-  /** True if the status field is a boolean. An ambiguous boolean is ignored when another field gives the status. */
+  /**
+   * True if the status field holds a boolean. Some booleans are ambiguous, such as `ok: false` on a read; those are
+   * ignored if another field gives the status.
+   */
   readonly isFlag: boolean;
   readonly isError: boolean;
 }
@@ -132,7 +139,8 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Two boolean fields are ambiguous: `found` on a write, and `ok: false` on a read ("not found" or "no reply").
+    // Return null for two ambiguous cases: `ok: false` on a read, which could mean "not found" or "no reply", and a
+    // `found` field on a write.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -184,7 +192,8 @@ export function answerOf(
   const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
-  // Recorders often omit an empty `Value`, so its absence is an error only if an unknown field might hold it.
+  // History recorders often omit `Value` when it is empty. So a read without `Value` is an error only if its output has
+  // an unrecognised field, which might hold the value.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
     throw new RecordError('missing', line, { field: 'Output.Value' });
   }

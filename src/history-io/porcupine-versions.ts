@@ -32,7 +32,8 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
       .filter(({ answer }) => answer.status === status)
       .map(({ request: { key, value, version = 0 } }) => [key, version + 1, value ?? ''] as const);
   const seen = gets.map(({ request, answer }) => [request.key, answer.version, answer.value ?? '']);
-  // The value of each version, taken from an acknowledged put, else from a read, else from the first unanswered put.
+  // Maps each (key, version number) to its value. The value comes from an acknowledged put if there is one, else from a
+  // read, else from the first put whose outcome is unknown.
   const values = new Map<string, unknown>();
   for (const [key, version, value] of [...made('ok'), ...seen, ...made('unknown')]) {
     if (!values.has(nameOf(key, version))) values.set(nameOf(key, version), value);
@@ -53,7 +54,8 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
     const next = [value, version + 1];
     const pair = [stateAt(key, version), next];
     const cas = { f: 'cas', asked: pair, answered: pair };
-    // Record a put that had no effect as a failed write, because a failed cas would assert a version mismatch.
+    // A put that had no effect for some other reason than a version mismatch is recorded as a failed write. A failed
+    // `cas` would wrongly tell the checker that the versions did not match.
     const nothing = { f: 'write', asked: next, answered: next, type: 'fail' } as const;
     switch (answer.status) {
       case 'ok':

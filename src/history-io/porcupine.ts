@@ -145,7 +145,10 @@ export class PorcupineHistory {
     return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
   }
 
-  /** The same history with ambiguous statuses treated as replies, or null if there are none. */
+  /**
+   * Returns a copy of the history in which each unrecognized status is taken as a real reply instead of a timeout.
+   * Returns null if no status is ambiguous in that way.
+   */
   ifAnswered(): PorcupineHistory | null {
     if (!this.operations.some(({ answer }) => answer.ifAnswered)) return null;
     const other = new PorcupineHistory(new HistoryBuilder());
@@ -167,7 +170,10 @@ export class PorcupineHistory {
   }
 }
 
-/** Translates an operation on a store without versions. */
+/**
+ * Translates a Porcupine request and its answer into an operation, for a key-value store whose values have no version
+ * numbers.
+ */
 function asWritten({ request, answer: { status, value }, line }: Exchange): Translated {
   const { f } = request;
   const reads = isRead(request);
@@ -181,7 +187,10 @@ function asWritten({ request, answer: { status, value }, line }: Exchange): Tran
 
 /** Splits a client into several processes if its operations overlap or follow an unanswered one. */
 class Processes {
-  /** Per client: the number of processes so far, and when each reusable one becomes free. */
+  /**
+   * For each client: how many Jepsen-style sequential processes its operations have been split into (`count`), and when
+   * each process's last operation ended, after which it can be reused (`ends`).
+   */
   private readonly clients = new Map<string, { count: number; ends: Map<string, Time> }>();
 
   take(client: string, from: Time, to: Time | null): string {

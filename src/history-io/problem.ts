@@ -40,7 +40,10 @@ export interface RecordProblem {
   readonly line: number;
   /** 0-based event index if the history is on a single line, otherwise null. */
   readonly event: number | null;
-  /** Message parameters. `since` is a line number, or an event index if `event` is set. */
+  /**
+   * Values to insert into the error message. The parameter `since` points to an earlier place in the file: a line
+   * number, or an event index if the history is all on one line.
+   */
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 

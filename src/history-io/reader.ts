@@ -70,10 +70,16 @@ class Unfenced implements Notation {
 
 const unfenced = (text: string): string => text.replace(/^[ \t]*(?:```|~~~).*$/gm, '');
 
-/** Matches text that starts like JSON rather than EDN, which also allows comma-separated lists. */
+/**
+ * Matches text that begins like JSON. A bracket and a comma are not enough to tell, because lists in EDN (Jepsen's
+ * format) may contain commas too.
+ */
 const JSON_BEGINS = /^\s*(?:\{\s*["}]|\[[\s[]*(?:\{\s*"|(?:[-\d.]+|"[^"]*")\s*,\s*["\d{[-]))/;
 
-/** Matches a Jepsen event or an ordinary log line, since many ordinary lines may precede the first event. */
+/**
+ * Recognises the start of a Jepsen log. It matches a Jepsen event, but also an ordinary log line (such as INFO or
+ * WARN), because many of those may come before the first event.
+ */
 const LOGGED =
   /^(?:[^\r\n]*\s:(?:invoke|info)\s|(?:[\d\s:.,T+-]{10,}\S*\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 

@@ -12,7 +12,10 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
       readonly kind: 'history';
       /** Source line of each event, or null if the history is on a single line. */
       readonly lines: readonly number[] | null;
-      /** If some statuses are ambiguous: the history with those treated as replies, not unknown outcomes. */
+      /**
+       * A second interpretation of the history, present only if some status values in the file are ambiguous. It treats
+       * those operations as answered, whereas the main one treats their outcome as unknown.
+       */
       readonly ifAnswered?: ReadRecord;
     })
   | { readonly kind: 'transactions'; readonly sessions: readonly (readonly SessionTransaction[])[] }

@@ -1,6 +1,7 @@
 /**
- * Exports one client history per service for external checkers, with version ids as values. An update returns `[version
- * read, version written]`; a declined one becomes a read. Non-register keys get a separate `unchecked` history.
+ * Exports one history per service for external checkers, with version ids as values. An update's result is `[version
+ * read, version written]`. A declined update becomes a read. Keys that are not registers get a separate `unchecked`
+ * history.
  */
 import { INITIAL, isRegisterAt, readResultOf } from '../engine/index.ts';
 import type {
@@ -19,7 +20,10 @@ interface TimedEvent {
   readonly time: Micros;
 }
 
-/** The run's histories as file content. In EDN, operations become Jepsen transactions unless `updates` is set. */
+/**
+ * Serializes the run's histories for a file. In the EDN format, operations are converted to Jepsen transactions, unless
+ * `updates` is true.
+ */
 export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
   const histories = runHistories(seen);
   return writeHistories(
@@ -28,7 +32,10 @@ export function runText(seen: ObservedRun, format: WrittenFormat, updates = fals
   );
 }
 
-/** `unchecked` histories hold non-register operations, which Jepsen cannot express, so they are not converted. */
+/**
+ * Converts a history to Jepsen's transaction format. A history marked `unchecked` is left as it is, because it holds
+ * operations on non-register data, which that format cannot express.
+ */
 const forJepsen = (history: TimedHistory): TimedHistory =>
   history.model === 'unchecked' ? history : asTransactions(history);
 
@@ -54,7 +61,10 @@ function stepsOf({ type, f, key, value }: RecordedEvent): readonly unknown[] {
   return [read(seen), write(made)];
 }
 
-/** The part of a simulation needed for export. Observers of a simulation have it too. */
+/**
+ * The fields of a simulation that are needed to export its history. The type is narrow so that simulation observers,
+ * which lack a full `Simulation`, can export too.
+ */
 export type ObservedRun = Pick<Simulation, 'scenario' | 'run' | 'history'>;
 
 /** Omits unused services. If all are unused, returns one empty history so that the file is readable. */
@@ -66,7 +76,10 @@ export function runHistories(seen: ObservedRun): TimedHistory[] {
   return used.length > 0 ? used : all.slice(0, 1);
 }
 
-/** A service's two histories: one for register keys and an `unchecked` one for the rest. */
+/**
+ * Splits a service's operations into two histories: one for the keys that are registers, and one for all other keys,
+ * which is marked `unchecked`.
+ */
 function historiesOf(
   seen: ObservedRun,
   service: string,

@@ -68,7 +68,8 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // Remember the message, so that `stepped` can set its end time to when the replica processes it.
+    // A replica may process the message later than it arrives. Remember the message, so that the `stepped` callback can
+    // change its end time to the time of processing.
     this.taken = flight.to >= 0 ? passage : null;
   }
 
@@ -81,7 +82,10 @@ export class RunLog implements Observer {
     this.end(flight, flight.death?.at ?? flight.dueAt);
   }
 
-  /** On a retransmission, logs the lost packet as a separate entry; the message keeps its original entry. */
+  /**
+   * Called when a lost `packet` is retransmitted. Logs the lost packet as an entry of its own, while the `message` that
+   * it carried keeps its original entry.
+   */
   resent(packet: Flight, message: Flight): void {
     const passage = this.passagesById.get(message.id);
     if (!passage) return;

@@ -10,7 +10,10 @@ type Clock = ReadonlyMap<string, number>;
 
 interface LoggedEvent {
   readonly order: number;
-  /** The process: a replica's run-wide index, or `-1 - client` for a client. */
+  /**
+   * The process on which the event occurred: a replica's index among all replicas of the run or, for a client, `-1 -
+   * clientIndex`.
+   */
   readonly line: number;
   readonly text: string;
   /** Id of the message that the event sends (`sends`) or receives (`takes`). */

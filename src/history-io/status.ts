@@ -1,7 +1,13 @@
-/** `absent`: no such key. `mismatch`: wrong version. `unknown`: may take effect later, or never. */
+/**
+ * The outcome of an operation in an imported history. `absent`: the key does not exist. `mismatch`: the expected
+ * version was wrong. `unknown`: the operation may take effect later, or never.
+ */
 export type Status = 'ok' | 'fail' | 'absent' | 'mismatch' | 'unknown';
 
-/** Status words, including those of MIT 6.5840's labs (ErrNoKey, ErrMaybe) and Maelstrom (key-does-not-exist). */
+/**
+ * The words by which history files report each status. They include those used by the labs of the MIT course 6.5840
+ * (ErrNoKey, ErrMaybe) and by Maelstrom (key-does-not-exist).
+ */
 const WORDS: readonly (readonly [Status, RegExp])[] = [
   ['ok', /^(|ok|success(ful)?|succeeded|committed|nil|null|none|noerror)$/],
   ['unknown', /timeout|timedout|deadline|^(err)?(maybe|unknown|indeterminate|info)$/],

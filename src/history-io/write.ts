@@ -14,7 +14,8 @@ export function writeHistories(histories: readonly TimedHistory[], format: Writt
   return histories
     .map((history) => {
       const events = `${ednEvents(history).join('\n')}\n`;
-      // Jepsen writes one map per line; several histories each need enclosing brackets.
+      // Jepsen's EDN format has one event per line. If the file holds several histories, wrap each in square brackets
+      // to keep them apart.
       return `${header(history)}\n${single ? events : `[\n${events}]\n`}`;
     })
     .join('');

@@ -14,7 +14,10 @@ export const homeName = (words: Messages, client: string, site: string): string 
 export const fibreName = (words: Messages, id: string): string => nameOrId(words.fibres, id);
 export const cutName = (words: Messages, id: string): string =>
   Object.hasOwn(words.cuts, id) ? nameOrId(words.cuts, id) : placeName(words, id);
-/** Display name of partition sides. A side without a name is named after its sites, which its id joins with "+". */
+/**
+ * Lists the display names of the partition sides `ids`. A side that has no name in `table` is named after its sites;
+ * its id is their ids joined with "+".
+ */
 function sidesName(
   words: Messages,
   table: Readonly<Record<string, string>>,

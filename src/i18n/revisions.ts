@@ -16,11 +16,12 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
   const isMigrated = replay['migrated'] === 1;
   const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // Do not call a migrated run's replay identical: it may still diverge after the link's playhead.
+  // `same` means that the replay matched the original up to the link's playback position. A run migrated from an older
+  // format may still diverge after that, so do not say that it is identical.
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,
-    // `same` is absent until the run has been replayed.
+    // Mention the result of the replay only if the run has been replayed, which is when `replay` has the field `same`.
     ...('same' in replay ? [words.replayed({ now: at('now'), was: at('was') })] : []),
     ...(differences.length === 0 ? [] : [words.since({ differences })]),
   ].join(' ');

@@ -15,7 +15,10 @@ const shared = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-/** Centre for a label of size `plate`, placed on the side of `thing` where it overlaps `thing` least. */
+/**
+ * Returns the centre of a label of size `plate` that sits next to the rectangle `thing`. It picks the side on which the
+ * label, kept within the viewport, overlaps `thing` least.
+ */
 export function beside(thing: Rect, plate: ViewportSize, viewport: ViewportSize): Point {
   const { width, height } = plate;
   const { x, y } = centreOf(thing);

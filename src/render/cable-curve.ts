@@ -71,7 +71,10 @@ export const perMilleAt = (curve: CableCurve, index: number, fraction: number): 
   return curve.length === 0 ? 0 : ((start + (end - start) * fraction) / curve.length) * 1000;
 };
 
-/** Returns the per mille position on the cable nearest to `p`, and its distance. */
+/**
+ * Finds the point on the cable that is nearest to `p`. Returns its position in thousandths of the cable's length
+ * (`where`), and its distance to `p`.
+ */
 export const nearestPlace = (
   curve: CableCurve,
   p: Point,

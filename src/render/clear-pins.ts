@@ -18,7 +18,10 @@ const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
 /** Radius of the clickable circle around a client's marker, in drawing units. */
 const HIT_RADIUS = 1.3;
 
-/** Centre of a client's button, which covers both its marker (`pin`) and its map location (`foot`). */
+/**
+ * Returns the centre of a client's button. The button covers both the client's marker (`pin`) and the location on the
+ * map to which the marker points (`foot`).
+ */
 function buttonCentreOf(foot: Point, pin: Point, unit: number): Point {
   const middle = (from: number, to: number): number =>
     (Math.min(from, to - HIT_RADIUS * unit) + Math.max(from, to + HIT_RADIUS * unit)) / 2;
@@ -42,7 +45,8 @@ export function clearPins(
       placed.some((other) => distance(other.pin, lerpPoint(foot, pin, part)) < RADIUS * unit),
     );
   for (const spot of usual) {
-    // A marker placed over another client's map location (`foot`) would seem to belong to that client.
+    // A client's marker is misplaced if something covers it. It is also misplaced if it lies on another client's map
+    // location (`foot`), because it would seem to belong to that client.
     const isMisplaced = (pin: Point): boolean =>
       isCovered(pin) ||
       usual.some(

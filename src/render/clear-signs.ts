@@ -59,7 +59,10 @@ export function buriedShare(
   return [...overlays, ...others].reduce((sum, one) => sum + sharedArea(rect, one), outside) / area;
 }
 
-/** Penalties for a label position. Each later candidate position costs 1 more than the previous. */
+/**
+ * Penalties for scoring a label's candidate positions; the lowest total wins. For scale, each step down the list of
+ * preferred positions adds only 1.
+ */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */
 const ROUNDS = 4;

@@ -1,4 +1,4 @@
-/** Land outlines are closed rings, in pixels. */
+/** Geometry for drawing coastlines. A land outline is a closed ring of points, in pixels. */
 import { distance, signedArea } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
@@ -17,7 +17,10 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
   return points;
 };
 
-/** Chaikin's corner cutting on an open line, omitting the closing segment. */
+/**
+ * Smooths an open polyline with Chaikin's corner-cutting algorithm. `smoothed` treats its input as a closed ring, so
+ * each round drops the two points on the closing segment.
+ */
 export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
   let points = [...line];
   for (let round = 0; round < rounds; round += 1) points = smoothed(points, 1).slice(0, -2);
@@ -59,14 +62,20 @@ export const thinned = (ring: readonly Point[], gap: number): Point[] => {
   return kept;
 };
 
-/** Land as scanlines of coast crossings, for fast point-in-land tests. */
+/**
+ * The land on the map, stored as horizontal rows with the x positions at which each row crosses the coast. This makes
+ * it fast to test whether a point is on land.
+ */
 export interface LandRows {
   readonly step: number;
   /** For each row, the ascending x positions where its centre line enters and leaves land. */
   readonly borders: readonly (readonly number[])[];
 }
 
-/** Builds scanlines `step` pixels apart over `height`. The rings must not overlap. */
+/**
+ * Builds horizontal scanlines, `step` pixels apart, that record where land starts and ends. `rings` are the coastline
+ * polygons, which must not overlap.
+ */
 export const landRows = (
   rings: readonly (readonly Point[])[],
   height: number,
@@ -89,7 +98,10 @@ export const landRows = (
   return { step, borders };
 };
 
-/** True if a point is on land, accurate to one row's height. */
+/**
+ * True if a point is on land. `borders` holds the x positions at which the coast crosses each horizontal row, so the
+ * result is accurate to one row's height (`step`).
+ */
 export const onLand = ({ step, borders }: LandRows, p: Point): boolean => {
   const row = borders[Math.floor(p.y / step)] ?? [];
   return row.filter((x) => x < p.x).length % 2 === 1;

@@ -14,7 +14,10 @@ export interface CrowdSpots {
 
 /** All client symbols are drawn smaller if any node has more background clients than this. */
 const FEW = 8;
-/** Above this many background clients, symbols shrink further on phone screens so as not to cover other cities. */
+/**
+ * With more background clients than this, their map symbols are drawn even smaller on phone screens, so that they do
+ * not cover neighbouring cities.
+ */
 const MANY = 100;
 /** Distance between neighbouring client symbols, in multiples of their radius. */
 const PITCH = 2.55;

@@ -68,9 +68,12 @@ export const stopMark = (
   return bar(-0.5 * r) + bar(0.5 * r);
 };
 
-/** Candidate label positions along a cable, in per mille, best first. */
+/** Candidate positions for a label on a cable, best first, in thousandths of the cable's length. */
 const PLACES = [500, 420, 580, 340, 660, 260, 740] as const;
-/** Off-centre label positions (per mille) for a cable whose middle shows a one-way fault's arrows. */
+/**
+ * Candidate positions for a link's label, in thousandths of the link's length. They avoid the middle, and are used when
+ * the arrows of a one-way fault are drawn there.
+ */
 const ASIDE = [320, 680, 250, 750] as const;
 
 export const plateOn = (

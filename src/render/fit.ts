@@ -9,7 +9,10 @@ export interface Marker {
   readonly rect: Rect;
   /** True for a replica's value label, which can move to another side of its node if it does not fit. */
   readonly movable?: boolean;
-  /** True for part of a cable, which may pass under an overlay. */
+  /**
+   * True if this marker is a point on a cable. Cables, unlike other markers, may pass under the controls that overlay
+   * the map.
+   */
   readonly passes?: boolean;
 }
 
@@ -21,14 +24,20 @@ export interface MapFit {
 
 /** The smallest scale factor to which the network may shrink so that value labels keep their default positions. */
 const LEAST_FOR_SIGNS = 0.55;
-/** Further scale factors tried, in order, to keep markers clear of overlays. */
+/**
+ * Scale factors by which to shrink the drawn network, tried in order until no control that overlays the map covers a
+ * marker.
+ */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
-/** Candidate placements of the network within the spare space, as fractions of it, centre first. */
+/**
+ * Positions to try for the network inside the map's spare space, along one axis: 0 and 1 are the two edges, and 0.5 is
+ * the centre, which is tried first.
+ */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
 const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
   (a, b) => Math.hypot(a.x - 0.5, a.y - 0.5) - Math.hypot(b.x - 0.5, b.y - 0.5),
 );
-/** Upper bound on the scale, in pixels per radian: a single street fills the viewport. */
+/** The largest map scale allowed, in pixels per radian. At this scale a single street would fill the viewport. */
 const LARGEST = 2 ** 24;
 
 const placed = ({ at, rect }: Marker, { scale, shift }: MapFit): Rect => ({
@@ -61,7 +70,10 @@ function largestScale(markers: readonly Marker[], area: Rect): number {
   return fits;
 }
 
-/** The largest fit of the markers in `area` with none under an overlay, or else the fit that hides the fewest. */
+/**
+ * Finds the largest scale, and a shift, at which the map's markers fit in `area` with none hidden under an overlay. If
+ * there is no such fit, returns the one that hides the fewest.
+ */
 export function fitMarkers(
   markers: readonly Marker[],
   area: Rect,

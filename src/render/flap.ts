@@ -1,15 +1,24 @@
-/** Part of a replica's value as drawn on its split-flap display: one digit, or a unit word. */
+/**
+ * Splits a replica's value into pieces for its map label, which looks like a split-flap departure board. Each piece is
+ * one digit or a unit word.
+ */
 import { textWidth } from './text-width.ts';
 
 export interface Piece {
   readonly text: string;
-  /** The piece's first cell; `cells` is the number of cells it spans. */
+  /**
+   * A value is drawn in a row of equally wide character cells. `at` is the index of the first cell that this piece
+   * occupies, and `cells` is how many it spans.
+   */
   readonly at: number;
   readonly cells: number;
   readonly isWord: boolean;
 }
 
-/** Font size of words (WORD) and width of a cell (CELL), relative to the digits' font size. */
+/**
+ * A value is displayed in a row of cells, one digit per cell. `WORD` is the font size of any words in it and `CELL` is
+ * a cell's width, both relative to the digits' font size.
+ */
 const WORD = 0.6;
 const CELL = 0.6;
 

@@ -46,7 +46,10 @@ export const defaultGroups = (
   }));
 };
 
-/** Adds each node without a replica to the group that it is still connected to. */
+/**
+ * Adds each map node that has no replica, such as a junction, to the side of the partition that it is still connected
+ * to.
+ */
 export const withJunctions = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   nodes: readonly string[],

@@ -35,7 +35,7 @@ export interface SignText {
   readonly lamps?: number;
   /** True if the value label has an extra line for the age of its value. */
   readonly aged?: boolean;
-  /** Text of the value label's extra line, for which the label reserves width. */
+  /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
   readonly note?: string;
   /** The longest text of the leader badge beside this label. Undefined means an icon-only badge. */
   readonly tag?: string;
@@ -46,7 +46,7 @@ export interface SignText {
 export interface SignBox {
   readonly host: string;
   readonly rect: Rect;
-  /** The full or short name, whichever this layout uses. */
+  /** The place name to print on the label: the full name or its abbreviation, depending on the layout. */
   readonly name: string;
   readonly bandHeight: number;
   readonly nameSize: number;
@@ -90,7 +90,7 @@ export interface MapLayout extends ViewportSize {
   readonly people: readonly PersonSpot[];
   readonly lands: readonly LandShape[];
   readonly lakes: readonly Outline[];
-  /** Nodes drawn offset from their site, because several share it. */
+  /** Ids of the nodes that are drawn slightly away from their site's position, because several nodes share that site. */
   readonly racks: readonly string[];
   /** Zero-length links between hosts of the same site. They cannot be cut. */
   readonly joints: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
@@ -108,10 +108,16 @@ export interface MapLayout extends ViewportSize {
 }
 
 const PHONE_UNIT = 13.8;
-/** Minimum drawing unit in pixels when several maps share a projector, to keep values legible from afar. */
+/**
+ * Minimum size in pixels of the map's drawing unit when presenter view shows several maps at once. It keeps values
+ * legible from the back of a room.
+ */
 const PART_UNIT = 17;
 
-/** True in presenter view; `part` if the map shares that view with other maps. */
+/**
+ * Whether the map is drawn at the larger size of presenter view: false if not, true if so, and `part` if it shares that
+ * view with other maps.
+ */
 export type PresenterScale = boolean | 'part';
 
 /** A label's font size in pixels, given its `usual` size in drawing units. Presenter view uses a larger one. */
@@ -262,7 +268,8 @@ function arrange(
   }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
 ) {
   const gap = kind === 'phone' ? 4 : 8;
-  // Presenter view enlarges labels, except on a single small map, where they would not fit.
+  // Presenter view enlarges the labels if the map is wide, or is one of several maps on screen ('part'). On a single
+  // small map, larger labels would not fit.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
   const spotted = texts.flatMap((text) => {
@@ -301,7 +308,8 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Find labels whose button has another node over its centre, which is where assistive tools click.
+  // Each label is also a button, and assistive tools click its centre. Find the labels whose centre is covered by
+  // another host's node.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>

@@ -19,17 +19,26 @@ export interface SignModel {
   readonly tagRoom?: string;
   /** The replicas of one site that share this value label, each with a status light. Undefined for a single replica. */
   readonly copies?: readonly SignModel[];
-  /** Placeholder text that sets the label's width when `value` is a word such as "differ" instead of an amount. */
+  /**
+   * Sample text used only to compute the label's width. It is set when `value` is a word such as "differ" instead of an
+   * amount.
+   */
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
-  /** A caption saying what or whose the value is, shown instead of `age`. */
+  /**
+   * A short caption that says what the replica's value is, or whose it is. If set, the label shows it in place of the
+   * value's age.
+   */
   readonly note?: string;
   /** Lines at the bottom with the replica's role and lag. `room` is the longest such line, for which space is reserved. */
   readonly status?: StatusLines & {
     /** A one-line version of the status, for a map with many labels. */
     readonly brief?: StatusLines;
-    /** When replicas share a label, it shows the status of the one with the highest rank. */
+    /**
+     * The priority of this status. When several replicas share one map label, the label shows the status with the
+     * highest rank.
+     */
     readonly rank: number;
     /** The follower's replication lag as a gauge level from 0 to 1. Absent if it is not behind. */
     readonly lag?: number;
@@ -108,7 +117,10 @@ export interface DotModel {
 
 export interface MapModel {
   readonly signs: readonly SignModel[];
-  /** Lag gauge level of each lagging follower, by node. Separate from `signs`, since a small map omits some labels. */
+  /**
+   * For each follower that is behind, its replication lag as a gauge level from 0 to 1, keyed by map node. It is kept
+   * apart from the replica labels (`signs`), because a small map omits some labels.
+   */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];
   readonly people: readonly PersonModel[];

@@ -7,7 +7,10 @@ const WEIGHTS = ['hero', 'related', 'background'] as const;
 /** For each message name on screen: the message's last known position, and when the name appeared. */
 export type NamesShown = Map<string, { readonly dot: DotModel; readonly since: number }>;
 
-/** Updates `shown` to wall time `now`, and returns up to `most` messages to label, each with a different name. */
+/**
+ * Chooses up to `most` in-flight messages to label on the map, no two with the same name. `shown` remembers the labels
+ * on screen, and is updated for the wall-clock time `now`.
+ */
 export function namedAt(
   shown: NamesShown,
   dots: readonly DotModel[],

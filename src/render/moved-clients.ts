@@ -2,7 +2,10 @@ import { distance, distanceToRect, holds } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
-/** In drawing units: a moved client's distance from its node (FAR), and the free space around it (CLEAR). */
+/**
+ * `FAR` is how far from its new node a moved client is drawn. `CLEAR` is the free space that it needs around it. Both
+ * are in the map's drawing units.
+ */
 const FAR = 2.1;
 const CLEAR = 1.1;
 const DIRECTIONS = 16;
@@ -41,7 +44,8 @@ export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, s
     );
     settled.push({ client: spot.client, foot, pin: best });
   }
-  // Keep the clients' original order, since React keys and the lines to their phone screens depend on it.
+  // Keep the clients in their original order. React keys depend on it, and so do the lines that connect each client on
+  // the map to its panel.
   return {
     ...layout,
     people: layout.people.map(({ client }) => settled.find((spot) => spot.client === client)!),

@@ -93,7 +93,10 @@ export const messagePosition = (routes: Routes, dot: DotModel): Place | null => 
   return at && (dot.heading === 1 ? at : { ...at, angle: at.angle + Math.PI });
 };
 
-/** The request shape: a forward-pointing pentagon, as offsets in radii along and across its heading. */
+/**
+ * The corners of the forward-pointing pentagon that represents a request on the map. Each is [along, across] the
+ * direction of travel, in multiples of the message's radius.
+ */
 const REQUEST = [
   [-1, -0.8],
   [0.3, -0.8],
@@ -102,7 +105,10 @@ const REQUEST = [
   [-1, 0.8],
 ] as const;
 
-/** Starts a path with a message's shape. Avoids canvas transforms, as a frame may have thousands. */
+/**
+ * Starts a canvas path in the shape of a message's marker. It uses no canvas transforms, which would be too slow for a
+ * frame with thousands of messages.
+ */
 const trace = (ctx: PaintContext, shape: DotModel['shape'], at: Place, r: number): void => {
   const { x, y } = at;
   ctx.beginPath();
@@ -247,7 +253,10 @@ interface Label {
   readonly isName?: boolean;
 }
 
-/** Paints a label and adds its bounds to `taken`. Skips a message name that would overlap anything. */
+/**
+ * Paints a message's label and adds its bounds to `taken`, the space already in use. A label that only names a protocol
+ * message (`isName`) is skipped if it would overlap anything.
+ */
 const paintLabel = (
   ctx: PaintContext,
   layout: MapLayout,

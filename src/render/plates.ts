@@ -21,7 +21,7 @@ export interface PlacedChip {
   readonly rect: Rect;
   /** Text on what this partition side can do. Null if it does not fit, in which case the caption shows it. */
   readonly statement: string | null;
-  /** Position of the replica count within the partition side's label. */
+  /** Where the replica count is drawn in the label of this side of the partition. Null if the count is left out. */
   readonly copies: ChipForm['copies'];
   /** True if the label did not fit near its own partition side, and so may seem to describe another. */
   readonly astray: boolean;
@@ -53,13 +53,19 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
   inset: 0.55 * layout.unit,
 });
 
-/** A layout for a partition side's label: its replica count's position, and the length of its status text. */
+/**
+ * One possible layout of the label for a partition's side. `copies` is where the replica count goes, and `states` picks
+ * the full or brief status text. Null omits that part.
+ */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
   readonly states: keyof Statement | null;
 }
 
-/** Layouts of a partition side's label, best first. Saying what the side can do matters more than its replica count. */
+/**
+ * The layouts to try for the label of a partition's side, best first. When space is short, the text on what the side
+ * can do (`states`) is kept longer than its replica count (`copies`).
+ */
 const FORMS: readonly ChipForm[] = [
   { copies: 'below', states: 'full' },
   { copies: 'beside', states: 'full' },
@@ -69,7 +75,10 @@ const FORMS: readonly ChipForm[] = [
   { copies: 'beside', states: null },
 ];
 
-/** Returns the layouts to try for a partition side's label. A label with no status text gets no line for it. */
+/**
+ * Returns the layouts to try for the label of one side of a partition. If the label has no status text, the layouts
+ * leave out the line for it.
+ */
 const formsOf = ({ room }: ChipModel): readonly ChipForm[] =>
   room.full === ''
     ? FORMS.map(({ copies }) => ({ copies: copies ?? 'beside', states: null }))
@@ -107,7 +116,10 @@ const counterSize = (
   height: Math.ceil(Math.max(1.8 * layout.unit, 1.5 * counterType(layout))),
 });
 
-/** Penalty, in pixels of distance, for placing a partition side's label on land, so that the labels prefer the sea. */
+/**
+ * The cost of placing the label of a partition's side on land, which makes labels prefer the sea. A spot on land is
+ * rated as if it were this many pixels further away.
+ */
 const ON_LAND = 400;
 
 export const middleOf = (points: readonly Point[]): Point => ({
@@ -122,7 +134,10 @@ interface FoundForm {
   readonly rect: Rect;
 }
 
-/** Splits node and label positions into those on the chip's partition side (`own`) and the rest (`foreign`). */
+/**
+ * Splits the positions of hosts and their value labels into those on one side of a partition (`own`), which is given by
+ * `hosts`, and all the others (`foreign`).
+ */
 const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'own' | 'foreign'> => {
   const boards = layout.signs.map(({ host, rect }) => [host, centreOf(rect)] as const);
   const points = [...Object.entries(layout.nodes), ...boards];
@@ -137,7 +152,10 @@ const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
 /** On phones, the maximum distance in drawing units from a partition side to its label. */
 const CHIP_REACH = 4;
 
-/** How far a partition side's label is pushed away from other sides, as a fraction of the distance to them. */
+/**
+ * The label of a partition side is shifted away from the other sides. The shift is this fraction of the distance
+ * between its own side and the centre of the others.
+ */
 const LEAN = 0.2;
 
 /** Places a partition side's label near that side, trying ever smaller layouts, or else anywhere it fits. */
@@ -171,7 +189,8 @@ const placeChip = (
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // Round the label's distance from its partition side, so that among near-equal positions the fuller text wins.
+  // The distance from a candidate label position to its side of the partition. It is rounded so that similar distances
+  // tie, and a tie goes to the label with the fuller text.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -181,21 +200,28 @@ const placeChip = (
   if (!found) return unnamed.slice(0, 1);
   const { form, rect } = found;
   const statement = (form.states && chip.statement?.[form.states]) ?? null;
-  // The position was chosen for the label's longest possible text; now shrink its height to the current text.
+  // The label's position was chosen so that its longest possible text would fit. Keep that position, but reduce the
+  // height to fit the current text.
   const now: ChipForm =
     statement === null ? { copies: form.copies ?? 'behind', states: null } : form;
   const { height } = chipSize(layout, chip, now);
   return [{ chip, rect: { ...rect, height }, statement, copies: now.copies, astray }];
 };
 
-/** True if two labels are in the opposite order, horizontally or vertically, to their partition sides. */
+/**
+ * True if the labels of two sides of a partition are swapped, e.g. the label of the northern side lies south of the
+ * other label.
+ */
 const crossed = (layout: MapLayout, a: PlacedChip, b: PlacedChip): boolean => {
   const [from, to] = [placeOf(layout, a.chip), placeOf(layout, b.chip)];
   const [x, y] = [to.x - from.x, to.y - from.y];
   return Math.abs(y) > Math.abs(x) ? y * (b.rect.y - a.rect.y) < 0 : x * (b.rect.x - a.rect.x) < 0;
 };
 
-/** If any partition side's label needs the brief wording, all use it, so that they read consistently. */
+/**
+ * Each side of a partition has a label with a full and a brief wording. If any label had to use the brief one, this
+ * switches all labels to it, so that they match.
+ */
 const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
   chips.some(({ chip, statement }) => statement && statement !== chip.statement?.full)
     ? chips.map((placed) => ({
@@ -208,8 +234,8 @@ const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
 const COUNTER_REACH = 6;
 
 /**
- * Places the partition side labels and the quorum counter outside `reserved`. The counter is dropped if it would
- * shorten a label.
+ * Positions the labels of the partition's sides, and the label that counts a quorum, outside the `reserved` areas. The
+ * quorum label is left out if making room for it would shorten a side's label.
  */
 export const placePlates = (
   layout: MapLayout,
@@ -252,7 +278,10 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /** Tries placing the side labels in both orders, because the first may take the only spot that suits the second. */
+  /**
+   * Places the labels of the partition's sides, trying them in forward and in reverse order, because the label placed
+   * first may take the only spot that suits another.
+   */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -268,7 +297,8 @@ export const placePlates = (
     if (isClear(first) && (layout.kind !== 'phone' || model.chips.length < 2)) return first;
     const best = better(first, place(counterFirst, model.chips.toReversed()));
     if (isClear(best)) return best;
-    // Prefer a short label next to its partition side to a full one far away.
+    // The full labels do not all fit. Try again with short labels, because a short label beside its side of the
+    // partition is better than a full one far away.
     return [model.chips, model.chips.toReversed()]
       .map((order) => place(counterFirst, order, true))
       .reduce(better, best);
@@ -276,7 +306,8 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // The partition side labels' text and correct placement take priority over the quorum counter.
+  // Use the alternative layout, which places the quorum counter first, only if the labels of the partition's sides do
+  // not suffer: none may be dropped, lose its status text or be misplaced.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||
@@ -287,7 +318,10 @@ export const placePlates = (
 /** Pixels between the pointer and the cut preview bubble above it. */
 const ABOVE = { mouse: 30, finger: 56 } as const;
 
-/** Top left corner of the cut preview bubble: above the pointer, or else where it hides the least. */
+/**
+ * Returns the top left corner of the tooltip that previews what cutting a link would do. It goes above the pointer,
+ * unless another position covers less of the map.
+ */
 export const bubbleCorner = (
   layout: MapLayout,
   size: ViewportSize,

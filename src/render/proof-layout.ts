@@ -14,7 +14,10 @@ export interface ProofBar {
 }
 
 export interface ProofArrow {
-  /** Indices into the bars: `from` must come before `to`. */
+  /**
+   * The arrow says that operation `from` must come before operation `to`. Both are indices into the diagram's bars, of
+   * which there is one per operation.
+   */
   readonly from: number;
   readonly to: number;
   readonly half: 'after' | 'before';
@@ -42,7 +45,7 @@ export interface PlacedBar {
 export interface PlacedArrow {
   readonly half: ProofArrow['half'];
   readonly path: string;
-  /** `head` is the arrow's tip; `tag` is the position of its number. */
+  /** `head` is the position of the arrow's tip. `tag` is the position of the number that labels the arrow. */
   readonly head: { readonly x: number; readonly y: number };
   readonly tag: { readonly x: number; readonly y: number };
 }
@@ -50,7 +53,7 @@ export interface PlacedArrow {
 export interface ProofLayout {
   readonly width: number;
   readonly height: number;
-  /** The rows' background strips span `left` to `right`. */
+  /** The x coordinate at which each row's background strip begins. The strip ends at `right`. */
   readonly left: number;
   readonly right: number;
   readonly rows: readonly {
@@ -159,7 +162,10 @@ function columnsOf(
   };
 }
 
-/** Assigns overlapping arrows on one side of the diagram to parallel tracks, shortest innermost. */
+/**
+ * Gives each arrow on one side (`half`) of the diagram a track number, so that arrows whose spans overlap run in
+ * parallel instead of on top of each other. Shorter arrows get the inner tracks.
+ */
 function tracksOf(
   { arrows }: ProofShape,
   half: ProofArrow['half'],

@@ -15,14 +15,15 @@ interface Measures {
 }
 
 /**
- * Dimensions of a replica's value label, in drawing units. In presenter view (`room`), names are as large as
- * values.
+ * Dimensions, in drawing units, of the label that shows a replica's name and value, for each layout. `room` is the
+ * presenter view, where the name is as large as the value.
  */
 const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
   room: { name: 1.42, value: 1.42, band: 1.85, flap: 1.85, nameAir: 1.75, least: 6.4 },
   wide: { name: 0.84, value: 1.4, band: 1.5, flap: 2.1, nameAir: 1.75, least: 6.4 },
   phone: { name: 0.86, value: 1.2, band: 1.4, flap: 1.76, nameAir: 1.45, least: 4.8 },
-  // Presenter view with several maps: the same large text, with minimal padding.
+  // Label dimensions for when presenter view shows several maps at once: text as large as with a single map, but
+  // minimal padding.
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, nameAir: 1.45, least: 4.8 },
 };
 
@@ -87,7 +88,8 @@ const stemOf = (node: Point, rect: Rect, side: SignSpot['side'], unit: number): 
   if (side === 'west') return [node, { x: rect.x + rect.width, y: node.y }];
   if (side === 'east') return [node, { x: rect.x, y: node.y }];
   const y = side === 'north' ? rect.y + rect.height : rect.y;
-  // Attach the connecting line straight above or below the node, or else at the label's nearer corner.
+  // Attach the line from the node to the label directly above or below the node. If the label does not extend that far
+  // sideways, attach it near the label's closest corner.
   const x = Math.max(rect.x + 0.9 * unit, Math.min(rect.x + rect.width - 0.9 * unit, node.x));
   return [node, { x, y }];
 };

@@ -1,6 +1,9 @@
 /** Geometry of the space-time diagram: one row per replica or client, with idle time collapsed. */
 
-/** A time interval in microseconds. `width` is its drawn length, also in microseconds: shorter if collapsed. */
+/**
+ * An interval of the time axis, in microseconds. `width` is the length of time that it takes up when drawn: less than
+ * `to - from` if the interval is collapsed.
+ */
 export interface AxisStretch {
   readonly from: number;
   readonly to: number;
@@ -15,7 +18,10 @@ export interface TimeScale {
   readonly ticks: readonly { readonly x: number; readonly time: number }[];
   /** Interval between ticks, in microseconds. */
   readonly step: number;
-  /** The x range and real duration of each collapsed idle period. */
+  /**
+   * The idle periods that are collapsed on the time axis. Each has its x range on screen and the simulated time that it
+   * stands for (`lasts`).
+   */
   readonly folds: readonly { readonly x1: number; readonly x2: number; readonly lasts: number }[];
 }
 
@@ -222,7 +228,10 @@ export function distanceTo({ x1, y1, x2, y2 }: Slant, x: number, y: number): num
   return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);
 }
 
-/** An x in `from`..`to` where a label overlaps none of `taken`, else `from`. Null if the range is empty. */
+/**
+ * Finds an x position between `from` and `to` at which a label of width `wide` avoids all the `taken` positions. Falls
+ * back to `from` if there is none, and returns null if the range is empty.
+ */
 export function freePlace(
   from: number,
   to: number,

@@ -12,7 +12,10 @@ export interface StraightStroke {
   readonly marks: readonly CableCutMark[];
 }
 
-/** Crossing positions tried on each cable, in per mille. */
+/**
+ * The points along each cable at which to try crossing it with a straight cut, in thousandths of the cable's length,
+ * starting from the middle.
+ */
 const CANDIDATES = [500, 420, 580, 340, 660, 260, 740, 180, 820];
 
 type Line = readonly [Point, Point];
@@ -59,7 +62,8 @@ const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly P
   );
 
 /**
- * A straight line that cuts exactly `fibres`, far from nodes, or null. It extends `overshoot` px past the outer cables.
+ * Finds a straight line across the map that crosses exactly the links `fibres` and stays far from nodes. The line
+ * extends `overshoot` px beyond the outermost of those links. Null if there is no such line.
  */
 export const straightStroke = (
   cables: readonly CableCurve[],

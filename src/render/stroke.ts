@@ -10,7 +10,10 @@ export interface CableCutMark {
   readonly where: number;
 }
 
-/** Pixel distances within which the end of a drawn line snaps to a cable (SNAP) or closes a loop (CLOSING). */
+/**
+ * How close, in pixels, the end of a drawn line must be to a link to snap to it (`SNAP`), or to the line's own start to
+ * close a loop (`CLOSING`).
+ */
 export const SNAP = { mouse: 12, finger: 22 } as const;
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in per mille, so that both severed ends are visible. */
@@ -21,7 +24,10 @@ export type PointerKind = keyof typeof SNAP;
 const inner = (where: number): number =>
   Math.round(Math.min(1000 - END_AIR, Math.max(END_AIR, where)));
 
-/** Returns the per mille positions where a polyline crosses a cable, in drawing order. */
+/**
+ * Returns the points where the drawn `line` crosses a link, in the order drawn. Each is a position along the link, from
+ * 0 to 1000.
+ */
 export const crossings = (line: readonly Point[], cable: CableCurve): number[] => {
   const found: number[] = [];
   for (let i = 0; i + 1 < line.length; i += 1) {
@@ -106,7 +112,10 @@ export const strokeCuts = (
   });
 };
 
-/** If a line cuts a city off entirely, drops its cuts on links inside that city, so that the city stays whole. */
+/**
+ * Filters the cuts made by the user's stroke. If the stroke cuts all of a city's links to other cities, cuts on the
+ * links between that city and its own racks are removed, so that the city is not split.
+ */
 export const sparingRacks = (
   marks: readonly CableCutMark[],
   cables: readonly CableCurve[],

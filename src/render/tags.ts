@@ -6,7 +6,10 @@ import type { Rect } from './geometry.ts';
 import type { SignBox, ViewportSize } from './layout.ts';
 
 const AIR = 3;
-/** Number of candidate positions in which the badge touches the replica's value label. */
+/**
+ * The first this many candidate positions for a badge are directly beside the replica's label. They are preferred to
+ * the later ones, which are further away.
+ */
 const TOUCHING = 12;
 
 /**
@@ -18,7 +21,10 @@ export function tagSpot(
   { width, height }: ViewportSize,
   around: Surroundings,
   taken: readonly Rect[],
-  /** How far sideways the badge may move, past a node, if no position touching the value label is free. */
+  /**
+   * If there is no free position next to the replica's value label, the badge may move up to this far sideways to get
+   * past a node.
+   */
   reach = 0,
 ): { readonly rect: Rect; readonly isFree: boolean } {
   const [right, bottom] = [sign.x + sign.width, sign.y + sign.height];
@@ -50,7 +56,10 @@ export function tagSpot(
   return spots.reduce((best, spot) => (spot.cost < best.cost ? spot : best));
 }
 
-/** Centre of the button that covers a value label and its node. Assistive tools click there, so it must stay clear. */
+/**
+ * Returns a small square at the centre of the button that spans a replica's node and value label. Assistive tools click
+ * a button at its centre, so nothing may cover this square.
+ */
 export function buttonCentre({ rect, stem: [node] }: Omit<SignBox, 'flag'>, unit: number): Rect {
   const middle = (from: number, length: number, at: number): number =>
     (Math.min(from - 5, at - 0.9 * unit) + Math.max(from + length + 5, at + 0.9 * unit)) / 2;
@@ -60,7 +69,10 @@ export function buttonCentre({ rect, stem: [node] }: Omit<SignBox, 'flag'>, unit
   );
 }
 
-/** Reserves space for the leader badge beside each value label: with text if it fits, else icon only. */
+/**
+ * Reserves a spot for a "leader" badge beside each replica's label on the map. The spot has room for the badge's text
+ * (`sizes.named`) if that fits, and otherwise for its icon only (`sizes.bare`).
+ */
 export function withFlags(
   signs: readonly Omit<SignBox, 'flag'>[],
   around: Surroundings,

@@ -24,7 +24,10 @@ const hundredths = (character: string): number => {
   return /\p{M}/u.test(character) ? 0 : DEVANAGARI_LETTER;
 };
 
-/** Ratio of the page font's widths to those in `LATIN_BOLD`, at least 1. Global, since a page has one font. */
+/**
+ * How many times wider the page's actual font is than the character widths in the `LATIN_BOLD` table; never below 1. It
+ * is a global because the page has only one font.
+ */
 let wider = 1;
 
 const tableWidth = (text: string, size: number): number => {
@@ -37,7 +40,10 @@ const tableWidth = (text: string, size: number): number => {
 export const textWidth = (text: string, size: number, weight: 400 | 700 = 700): number =>
   tableWidth(text, size) * wider * (weight === 700 ? 1 : REGULAR_TO_BOLD);
 
-/** Sample labels for measuring how much wider the device's font is than `LATIN_BOLD`. */
+/**
+ * Sample labels, measured to find how much wider text is in the device's font than the built-in table of character
+ * widths (`LATIN_BOLD`) predicts.
+ */
 const SAMPLES = ['Nariman Point', '2 of 5 replicas', '\u20b9500', 'answers alone'];
 const SAMPLE_SIZE = 100;
 

@@ -11,7 +11,10 @@ export interface WashGroup {
   readonly pattern: 1 | 2 | 3;
 }
 
-/** The area of one landmass that belongs to one partition side. Must be drawn clipped to that landmass. */
+/**
+ * The part of one landmass that is shaded as belonging to one side of a network partition. It must be clipped to that
+ * landmass when drawn.
+ */
 interface WashArea {
   readonly land: string;
   readonly pattern: 1 | 2 | 3;
@@ -29,7 +32,10 @@ export interface Washes {
 }
 
 const SAMPLE_EVERY = 50;
-/** Sample the cable this far (per mille) on each side of a cut, so that the shading's border passes through the cut. */
+/**
+ * The shading of partition sides is computed from points sampled along the links. One point lies this far (in
+ * thousandths of the link) on each side of a cut, so that the border between sides runs through the cut.
+ */
 const BESIDE_CUT = 15;
 
 interface Sample extends Point {
@@ -101,7 +107,10 @@ const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
   return field;
 };
 
-/** Outlines, in pixels, of the area where the closeness field `own` exceeds all `others`. */
+/**
+ * Outlines, in pixels, of the map area that belongs to one side of a partition. `own` gives each grid cell's closeness
+ * to that side; a cell belongs to it if that exceeds its closeness in all `others`.
+ */
 const territory = (grid: Grid, own: Float64Array, others: readonly Float64Array[]): Point[][] => {
   const field = Array.from(
     own,

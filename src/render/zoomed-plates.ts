@@ -5,10 +5,16 @@ import { middleOf } from './plates.ts';
 import type { PlacedChip, Plates } from './plates.ts';
 import { freeSpot, landOf, obstaclesOf, onCable } from './spots.ts';
 
-/** Penalty for placing a label on land. Lower than on the unzoomed map, since little sea may be visible. */
+/**
+ * The cost added to a label position that is on land rather than on the sea. It is lower than for the unzoomed map,
+ * because a zoomed map may show little sea.
+ */
 const ON_LAND = 120;
 
-/** Returns the node and cable points of these hosts, in the same order for every layout of a map. */
+/**
+ * Returns the map positions of these hosts and of the points along the cables between them. The order is the same at
+ * every zoom level, so an index identifies the same point in each layout.
+ */
 const ownPoints = ({ nodes, cables }: MapLayout, hosts: readonly string[]): Point[] => [
   ...hosts.flatMap((host) => nodes[host] ?? []),
   ...cables
@@ -16,7 +22,10 @@ const ownPoints = ({ nodes, cables }: MapLayout, hosts: readonly string[]): Poin
     .flatMap(({ points }) => points),
 ];
 
-/** Moves a rectangle from one layout to another, keeping its offset from its hosts' nearest point. */
+/**
+ * Moves a label's rectangle from the map layout `from` to the layout `to`. It keeps its offset from the nearest of
+ * `hosts`, or from the nearest point on a cable between them.
+ */
 const carried = (rect: Rect, hosts: readonly string[], from: MapLayout, to: MapLayout): Rect => {
   const centre = centreOf(rect);
   const far = ownPoints(from, hosts).map((p) => distance(p, centre));
@@ -63,7 +72,10 @@ const closelySampled = (layout: MapLayout): MapLayout => ({
 
 type Settle = (rect: Rect, own: readonly Point[], foreign: readonly Point[]) => Rect | null;
 
-/** Returns a function that places labels in turn, leaving each where it is if it still fits. */
+/**
+ * Returns a function that positions one label per call on the zoomed map, avoiding the labels placed before it. A label
+ * keeps its current position if it still fits there.
+ */
 const settler = (
   shown: MapLayout,
   leaders: readonly string[],
@@ -94,7 +106,10 @@ const settler = (
   };
 };
 
-/** Repositions labels after a zoom or pan, avoiding `reserved` and dropping those of off-screen partition sides. */
+/**
+ * Finds new positions for the partition labels after a zoom or pan, avoiding the `reserved` areas. The label of a side
+ * that is now off screen is dropped.
+ */
 export const settledPlates = (
   layout: MapLayout,
   { chips, counter }: Plates,

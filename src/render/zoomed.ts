@@ -87,7 +87,10 @@ export const zoomedWashes = (washes: Washes, view: MapViewTransform, closer: Map
   };
 };
 
-/** Pixels that a button on a cable needs on each side of its anchor. */
+/**
+ * The space in pixels that a button drawn on a cable needs around its centre: `x` to the left and right, `y` above and
+ * below.
+ */
 const ACTION_ROOM = { x: 90, y: 30 };
 
 /** Returns the visible position (per mille) nearest a cable's middle, preferring one with room for a button. */

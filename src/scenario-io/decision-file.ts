@@ -15,7 +15,10 @@ import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
 import { greatCircleKm } from './warnings.ts';
 
-/** Round-trip ms per km between two cities: at light speed in fibre (LIGHT_MS), and as estimated (ESTIMATE_MS). */
+/**
+ * Round-trip time in ms per km of distance between two cities. `LIGHT_MS` is the physical minimum, at the speed of
+ * light in fibre. `ESTIMATE_MS` is used to estimate real round trips.
+ */
 const LIGHT_MS = 0.01;
 const ESTIMATE_MS = 0.024;
 /** The round trips A to B and B to A may differ by this fraction without a warning. */
@@ -64,7 +67,10 @@ export function decisionText(file: DecisionFile): string {
   return `{\n${fields.join(',\n')}\n}\n`;
 }
 
-/** Replaces the file's sites with the `chosen` ones from a pasted table. Existing sites keep their settings. */
+/**
+ * Replaces the sites in `file` with the `chosen` sites of a round-trip time table that the user pasted. A site that was
+ * already in the file keeps its settings.
+ */
 export function withTable(
   file: DecisionFile,
   table: RoundTripTable,
@@ -102,7 +108,10 @@ export interface Resolved {
   readonly warnings: readonly DecisionNote[];
 }
 
-/** Validates the file, and gives each pair of sites one round trip: the mean of the known directions. */
+/**
+ * Validates the file and makes its round-trip times symmetric: each pair of sites gets the mean of the A-to-B and
+ * B-to-A times, using whichever are known.
+ */
 export function resolveDecision(written: DecisionFile): Noted<Resolved> {
   const parsed = parseDecisionFile(written);
   if (!parsed.ok) return parsed;

@@ -1,4 +1,7 @@
-/** Never throws: binary input decodes to text that the parsers reject. */
+/**
+ * Decodes a file's bytes to text, detecting the encoding. It never throws: a binary file yields garbage text, which the
+ * parsers then reject.
+ */
 export function decoded(bytes: Uint8Array): string {
   const wide = wideEncoding(bytes);
   if (wide !== null) return new TextDecoder(wide).decode(bytes);

@@ -60,10 +60,16 @@ function unfenced(text: string): string {
 /** Harmless text that the parser would reject: `#` comments and non-standard whitespace. */
 const IGNORED = String.raw`(?:#.*|[^\S \r\n]|[\u200B\uFEFF])+`;
 const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
-/** Matches brackets and ignorable text. Also matches strings and comments, so that their contents are skipped. */
+/**
+ * Finds brackets, and the `IGNORED` text that the JSON parser would reject (`#` comments, odd whitespace). Strings and
+ * comments are matched whole, so that a bracket inside one is not counted.
+ */
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
-/** Blanks out ignorable text, preserving offsets. `deepAt` is where nesting gets too deep for the recursive parser. */
+/**
+ * Replaces `#` comments and non-standard whitespace with spaces, so that offsets stay the same. `deepAt` is the offset
+ * at which nesting gets too deep for the recursive parser, or null.
+ */
 function plain(text: string): { readonly text: string; readonly deepAt: number | null } {
   const parts: string[] = [];
   let [done, depth] = [0, 0];

@@ -3,7 +3,7 @@ import { visit } from 'jsonc-parser';
 import { LIMITS } from '../engine/index.ts';
 import type { Problem } from '../engine/index.ts';
 
-/** The highest length limit of any list. The lists in `NAMED` have lower limits. */
+/** The most items that any list in a scenario file may have. The lists named in `NAMED` have their own, lower limits. */
 const LONGEST = LIMITS.timeline;
 const NAMED = [
   'sites',

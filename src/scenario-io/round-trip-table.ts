@@ -28,7 +28,10 @@ interface Row {
 const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
 const TIME = /^([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?) ?(ms|msec|s|sec|us|μs)?$/i;
 const MS_PER: Readonly<Record<string, number>> = { s: 1000, sec: 1000, us: 0.001, μs: 0.001 };
-/** Matches a time unit in the table's title or corner cell, but not `us` (the country) or `Region(s)`. */
+/**
+ * Matches a time unit, such as "(s)" or "in seconds", in the table's title or corner cell. It deliberately does not
+ * match "US", which usually means the country, or the "(s)" of "Region(s)".
+ */
 const TABLE_UNIT = /(?:(?:^| )[([]|\bin )(?:(μs|microseconds)|s|secs?|seconds)(?=[)\].,:]|$)/i;
 const SIDES = ['start', 'end'] as const;
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
@@ -96,7 +99,10 @@ function linedUp(text: string): Row[] {
     return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
   });
   let head: (typeof rows)[number] | undefined;
-  /** Maps the header's start offsets, and its end offsets, to column indexes. */
+  /**
+   * Two maps from a character offset to a column index: one keyed by where each header cell starts, the other by where
+   * it ends. They locate left-aligned and right-aligned values.
+   */
   let edges: Map<number, number>[] = [];
   for (const row of rows) {
     const [name, ...values] = row.spans;
@@ -130,7 +136,8 @@ function rowsOf(text: string): Row[] {
     rows.filter(({ cells }) => cells.some(isName) && cells.some(isTime)).length;
   const [best = []] = ways.toSorted((a, b) => times(b) - times(a));
   if (times(best) > 0) return best;
-  // Also try splitting on aligned columns and on single spaces, and keep whichever finds more times.
+  // No delimiter worked, so try splitting by aligned columns and by spaces. Keep whichever gives more rows that contain
+  // a round-trip time.
   const [wide, narrow] = [linedUp(text), split(text, / +(?!m?s\b)/)];
   return times(narrow) > times(wide) ? narrow : wide;
 }
@@ -164,14 +171,18 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   }
 }
 
-/** A diagonal cell above this many ms is more likely a round trip between two sites than within one. */
+/**
+ * In a table of round trips, the diagonal should hold times within one site. A diagonal cell above this many ms is more
+ * likely a time between two different sites.
+ */
 const WITHIN_SITE_MS = 5;
 
 const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * Restores a missing top-left header cell in a triangular table. Returns the top-left cells treated as labels instead.
+ * In a triangular table, a header row may begin with a site instead of an empty corner cell. Inserts the empty cell
+ * into such rows. Returns the first cells that were taken as table labels rather than sites.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];
@@ -223,7 +234,8 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
     ofRows.add(from);
     for (const [column, text] of cells.entries()) {
       const to = head[column] ?? '';
-      // Skip the name cell, empty cells, and any row number before the name.
+      // Skip the cell that holds the row's site name (column `at`), empty cells, and cells before the name that are not
+      // under a site's heading, such as a row number.
       if (column === at || text === '' || (column < at && !labels.has(foldedName(to)))) continue;
       if (to === '' && isTime(text)) return failed('long-row', { line, from, text });
       if (to === '' || !isSite(to)) continue;
@@ -241,7 +253,10 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   return { ok: true, value: { names: [...names.values()], entries, skipped: [...skipped] } };
 }
 
-/** The table's spelling of the `chosen` sites, and the matrix of round trips between them (null if absent). */
+/**
+ * Looks up the `chosen` sites in the table. Returns their names as the table spells them, and the matrix of round-trip
+ * times between them, with null where the table has no value.
+ */
 export function roundTripsAmong(
   { names, entries }: RoundTripTable,
   chosen: readonly string[],

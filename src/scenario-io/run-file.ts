@@ -46,7 +46,7 @@ export type ReadRunFile =
   | {
       readonly ok: false;
       readonly problem: Problem;
-      /** Further problems in the scenario that can be found in the same pass. */
+      /** Any other problems that validation found in the scenario, besides `problem`. */
       readonly others?: readonly Problem[];
       readonly data?: unknown;
     };
@@ -130,7 +130,10 @@ function parseLeniently(written: ParsedJson) {
   return { json, run: parse(json) };
 }
 
-/** Parsing has already checked an inline scenario's references, but not the run's settings. */
+/**
+ * True if all the references in the run resolve. Parsing has already checked an inline scenario, so resolve again only
+ * if the scenario is given by name or the run has settings.
+ */
 const isResolvable = (run: Run): boolean =>
   (typeof run.scenario !== 'string' && run.settings.length === 0) || resolveScenario(run).ok;
 

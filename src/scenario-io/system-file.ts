@@ -3,7 +3,10 @@ import { writtenSystem } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
 
 const WIDTH = 100;
-/** Maximum width of a list item kept on one line, which makes it easy to copy or delete. */
+/**
+ * A list item is written on a single line if it fits in this many characters. One item per line is easy to copy or
+ * delete by hand.
+ */
 const ITEM_WIDTH = 600;
 
 const isGroup = (value: unknown): value is object => typeof value === 'object' && value !== null;

@@ -24,7 +24,8 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // Include the built-in multi-step payments too, since a strategy may switch to any of them.
+  // Collect the multi-step payment definitions (`flow`) of the scenario and of every built-in data type. A strategy may
+  // switch to a built-in one, so its text keys are valid too.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);

@@ -7,11 +7,17 @@ export interface ScenarioWarning {
   readonly kind:
     /** The latency `given` (µs) between sites `a` and `b` is below `least`, the time light needs for `km` of fibre. */
     | 'too-fast'
-    /** Site `a` is `km` from `b`; swapping its latitude and longitude would make the link plausible. */
+    /**
+     * The link between sites `a` and `b` is implausibly long (`km`). It would be plausible if the latitude and
+     * longitude of `a` were swapped.
+     */
     | 'exchanged'
     /** The whole run lasts only `given` µs. */
     | 'too-short'
-    /** A client's deadline is `given` µs, but a round trip takes at least `least`. */
+    /**
+     * A client's deadline is too short for any reply: the deadline is `given` µs, but a round trip takes at least
+     * `least` µs.
+     */
     | 'no-time'
     /** The election timeout is `given` µs, but a round trip to a majority takes at least `least`. */
     | 'no-leader'
@@ -28,7 +34,10 @@ export interface ScenarioWarning {
     /** A case study's sentence has the placeholder `name`, which is not filled in for that sentence. */
     | 'unknown-name';
   readonly path: string;
-  /** Message parameters. `perhaps` is the suggested value in microseconds. */
+  /**
+   * Values to insert into the warning's message. The key `perhaps`, if present, is the value that the author probably
+   * meant, in microseconds.
+   */
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
@@ -49,7 +58,10 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** Suggests that `given` was meant as milliseconds, if it would then be at least `least`. */
+/**
+ * A time that is too small may have been meant as milliseconds rather than microseconds. Suggests `given * 1000` if
+ * that reaches the minimum `least`.
+ */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
@@ -110,7 +122,10 @@ type Latencies = readonly (readonly [name: string, latency: LatencySpec | undefi
 const classesIn = (classes: ClassLatencies = {}): Latencies =>
   Object.entries(classes).map(([name, latency]) => [`classes.${name}`, latency]);
 
-/** The fields that give a distribution's minimum, or its mean if it has no explicit minimum. */
+/**
+ * Returns the path and value of each field that sets the minimum of a latency distribution. If the distribution has no
+ * explicit minimum, its mean is returned instead.
+ */
 function leastFields(latency: LatencySpec, path: string): readonly (readonly [string, Micros])[] {
   switch (latency.kind) {
     case 'constant':
@@ -170,7 +185,10 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
 /** Times below this many microseconds are probably unit errors. */
 const SOON = 1000;
 
-/** Suggests that `given` was meant as seconds, or else milliseconds, if it then fits within `duration`. */
+/**
+ * `given` is an implausibly small time in µs. Suggests (as `perhaps`) that the author meant seconds or, failing that,
+ * milliseconds, provided that the result fits within `duration`.
+ */
 function inRun(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
   const meant = [1_000_000, 1000].map((unit) => given * unit).find((at) => at <= duration);
   return { given, ...(meant !== undefined && { perhaps: meant }) };
@@ -181,7 +199,10 @@ const tooShort = ({ duration }: Scenario): ScenarioWarning[] =>
     ? [{ kind: 'too-short', path: 'duration', parameters: inRun(duration, LIMITS.duration) }]
     : [];
 
-/** Warns of a timeline entry in the first millisecond. `at` = 1 is exempt: it means "from the start". */
+/**
+ * Warns of a timeline entry scheduled within the first millisecond of the run. An entry at exactly 1 µs is exempt,
+ * because that means "from the start".
+ */
 function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
   const index = timeline.findIndex(({ at }) => at > 1 && at < SOON);
   if (index < 0) return [];
@@ -190,8 +211,8 @@ function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
 }
 
 /**
- * Warns of a partition that heals before the first request, if its time looks like milliseconds written as
- * microseconds.
+ * Warns if a partition heals before the first request is sent, so that it affects nothing. The warning is given only if
+ * the heal time would fit the run as milliseconds, which suggests a wrong unit.
  */
 function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
   const asked = [

@@ -4,7 +4,10 @@ import { Inflate, deflateSync, strFromU8, strToU8 } from 'fflate';
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
 
-/** Compressed bytes inflated between size checks. Each chunk can expand about 1,000 times. */
+/**
+ * The number of compressed bytes to inflate before checking the output size again. It is small because data can expand
+ * about 1,000 times when inflated.
+ */
 const STEP = 1024;
 
 export function toBase64Url(bytes: Uint8Array): string {

@@ -34,7 +34,10 @@ import type {
   SetWhat,
 } from '../engine/index.ts';
 
-/** `scenario` must be the run's resolved scenario, so that every id exists. */
+/**
+ * Encodes interventions as a list of numbers for a share link. `scenario` must be the run's resolved scenario, so that
+ * every id that they mention exists in it.
+ */
 export function packInterventions(
   interventions: readonly Intervention[],
   scenario: Scenario,
@@ -180,7 +183,10 @@ function keysOf(scenario: Scenario, client: number): string[] {
   return Object.keys(service?.initial ?? {});
 }
 
-/** Returns null if the list is truncated or has an invalid code or index. */
+/**
+ * Decodes the interventions of a share link from a list of numbers. Returns null if the list is truncated, or has an
+ * invalid code or index.
+ */
 export function unpackInterventions(
   numbers: readonly number[],
   scenario: Scenario,
@@ -217,7 +223,10 @@ class Reader {
     return value ?? 0;
   }
 
-  /** Checks the bounds first, so that a huge count in a corrupt link costs nothing. */
+  /**
+   * Reads the next `count` numbers. It validates `count` first, so that a huge count in a corrupt share link causes no
+   * work.
+   */
   many(count: number): number[] {
     const left = this.numbers.length - this.at;
     if (!Number.isInteger(count) || count < 0 || count > left) {

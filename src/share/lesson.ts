@@ -1,4 +1,7 @@
-/** A position in a lesson, as stored in a share link. The lesson player validates the lesson itself. */
+/**
+ * Stores in a share link which lesson is open and at which step. The lesson's content is validated by the lesson
+ * player, not here.
+ */
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 

@@ -22,7 +22,10 @@ export type { LinkProblem } from './problem.ts';
 
 export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
-/** Restrictions on the recipient: none, or only playing and comparing. */
+/**
+ * What a share link lets its recipient do: `none` sets no restriction, and `play` allows only playing and comparing
+ * runs.
+ */
 export const LOCKS = ['none', 'play'] as const;
 export type Lock = (typeof LOCKS)[number];
 
@@ -114,7 +117,7 @@ export function encodeLink(
     firstContradiction: link.firstContradiction === null ? 0 : link.firstContradiction + 1,
     branches: branches.value,
     compare: compare.value,
-    // Stored plus one, so that 0 means the default.
+    // The index of the displayed key is stored plus one, so that 0 can mean the default key.
     shown: 1 + focusableKeys(link.run).findIndex((one) => isSameRunPart(one, link.shown)),
     language: link.language === null ? 0 : LINK_LANGUAGES.indexOf(link.language) + 1,
     lesson: packLesson(link.lesson),
@@ -128,7 +131,7 @@ export function encodeLink(
 
   const text = JSON.stringify(tuple);
   const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
-  // Characters approximate bytes here: ids are ASCII and free text is short.
+  // `INFLATED_MAX` is a limit in bytes, but the character count is close enough: ids are ASCII and free text is short.
   const inflates = text.length <= INFLATED_MAX;
   if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
   return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });

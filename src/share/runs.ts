@@ -22,14 +22,19 @@ export interface PackedRun {
   /** A list of [path, value] pairs; 0 means none. */
   readonly settings: unknown;
   readonly seed: unknown;
-  /** A flat integer list (see interventions.ts); 0 means none. */
+  /**
+   * The interventions, encoded as a flat list of integers (see interventions.ts), or the number 0 if the run has none.
+   */
   readonly interventions: unknown;
   readonly engineRevision: unknown;
 }
 
 /** Cache of resolved scenarios, keyed by content because runs from the worker are new objects each time. */
 const resolved = new Map<string, Scenario>();
-/** Cache size. Larger than the number of runs that a link can hold. */
+/**
+ * Maximum number of resolved scenarios to cache. It exceeds the number of runs that one share link can hold, so all of
+ * a link's runs fit.
+ */
 const RESOLVED_MAX = 32;
 
 function scenarioOf(run: Run): LinkResult<Scenario> {
@@ -80,8 +85,8 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
 }
 
 /**
- * Decodes a run. `prefix` holds interventions that precede the packed ones; `validated` is its scenario, if already
- * parsed.
+ * Decodes a packed run. The interventions in `prefix` are placed before the decoded ones. Pass `validated` if the run's
+ * scenario has already been parsed.
  */
 export function readRun(
   packed: PackedRun,
@@ -113,7 +118,10 @@ function checked({ scenario, ...rest }: Run): LinkResult<Run> {
   return resolves.ok ? run : resolves;
 }
 
-/** Decodes the run without its interventions, whose indexes need the resolved scenario. */
+/**
+ * Decodes a link's run, except for its interventions. Those refer to hosts and links by index, so they can be decoded
+ * only after the scenario has been resolved.
+ */
 function readBare(
   packed: PackedRun,
   onMigrated: () => void,

@@ -5,7 +5,10 @@ import { SOURCE_FILES } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
 
-/** Strings that equal a case study's name by coincidence and are exempt, as "<file> <string>". */
+/**
+ * Source files may not mention a case study by name. These strings match such a name only by coincidence and are
+ * exempt. Each entry is "<file> <string>".
+ */
 const HOMONYMS = new Set(['ui/panels/consistency/model-choice.tsx merging']);
 
 interface Node {
@@ -15,7 +18,10 @@ interface Node {
   readonly [key: string]: unknown;
 }
 
-/** Matches `scenario.name`, and `run.scenario`, which also holds a name. */
+/**
+ * Matches source expressions that hold a scenario's name: those ending in `scenario.name`, or in `scenario` (as in
+ * `run.scenario`).
+ */
 const NAME = /\bscenario(\??\.name)?$/;
 
 function offencesIn(file: string, code: string): string[] {
@@ -33,7 +39,8 @@ function offencesIn(file: string, code: string): string[] {
     const node = value as Node;
     const { left, right, callee } = node as Record<string, Node>;
     const text = textOf(node);
-    // `{ system: 'upi' }` is allowed: it is just a link to a case study, as in the glossary.
+    // Naming a case study is normally an offence, but not as the value of a `system` property. `{ system: 'upi' }` is
+    // just a link to that case study, as used in the glossary.
     const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
     const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
     if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);

@@ -27,18 +27,21 @@ const RETIRED: readonly (readonly [RegExp, string, string])[] = [
   [/\b[CA] gaya\b/u, 'Availability tooti', 'A gaya'],
 ];
 
-/** Identifiers in released output that are exempt from the check. */
+/**
+ * Machine-readable codes that contain a retired word. They are part of the released output and cannot be renamed, so
+ * the wording check skips them.
+ */
 const CODES = new Set(['too-many-copies']);
 
 const termsFor = (text: string): string[] =>
   RETIRED.filter(([wording]) => wording.test(text)).map(([, term]) => term);
 
-describe('the check for retired wording', () => {
+describe('the check for outdated terms in user-visible text', () => {
   test.each(RETIRED)('flags an example of %s', (_, term, planted) => {
     expect(termsFor(planted)).toContain(term);
   });
 
-  test('allows “copy” in a definition', () => {
+  test('allows the otherwise banned word “copy” in a sentence that defines a term', () => {
     expect(
       termsFor('Linearizable: as if there were one copy. A replica is a copy of the data.'),
     ).toEqual([]);

@@ -13,10 +13,16 @@ interface Node {
   readonly [key: string]: unknown;
 }
 
-/** Interpolated fields that keep their name in the placeholder. All others become ‹›. */
+/**
+ * When UI sentences are extracted from source, an interpolation of one of these fields becomes a named placeholder,
+ * such as ‹who›. Any other interpolation becomes the empty placeholder ‹›.
+ */
 const NAMED_FIELDS = new Set(['who', 'payer', 'reader', 'n', 'runs']);
 
-/** The placeholder for an interpolated expression: `count(p.n)` becomes ‹n›. */
+/**
+ * Returns the placeholder that stands for an expression interpolated in a translated sentence. For example,
+ * `count(p.n)` becomes ‹n›.
+ */
 function placeholderOf(node: Node): string {
   if (node.type === 'MemberExpression') {
     const name = String((node['property'] as Node)['name']);
@@ -44,7 +50,8 @@ export function textsOf(code: string, file: string): [Language, string][] {
     const type = node.type ?? '';
     if (/^(Import|Export(Named|All))Declaration$/.test(type) && node['source']) return;
     if (type === 'BinaryExpression' || type.startsWith('TS')) {
-      // Skips strings in comparisons and types, but visits the operand of `satisfies` or `as`.
+      // Strings inside a binary expression (such as a comparison) or a TypeScript type are not UI text, so skip them.
+      // For `x satisfies T` and `x as T`, still visit `x`.
       if (node['expression']) visit(node['expression'], language);
       return;
     }

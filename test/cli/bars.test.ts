@@ -1,4 +1,7 @@
-/** Acceptance criteria for `mumbai-island-cut` in each mode, over 2 seeds, or 200 under `npm run prove`. */
+/**
+ * Checks that the scenario `mumbai-island-cut` gives the required results in each mode. Uses 2 seeds, or 200 under `npm
+ * run prove`.
+ */
 import { expect, test, vi } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import { expectApBehaviour, expectCpBehaviour, RUNS, runs } from './many-runs.ts';
@@ -10,7 +13,10 @@ const NORTH = ['bkc', 'andheri', 'vashi'];
 
 const island = (...options: string[]): Promise<BatchReport> =>
   runs('mumbai-island-cut', RUNS, ...options);
-/** Few seeds suffice to show that two configurations are identical. */
+/**
+ * Options for a fifth of the usual number of runs, which is enough for the test that two configurations give identical
+ * results.
+ */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
 test(`CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {
@@ -24,7 +30,7 @@ test(`AP mode stays available at the cost of consistency violations in ${RUNS} r
 
 test(`QUORUM/QUORUM makes only the partitioned southern sites unavailable in ${RUNS} runs @prove`, async () => {
   const many = await island('--mode', 'tunable');
-  // The southern sites are partitioned for 20 s of the 60 s run.
+  // The southern sites are cut off for 20 s of the 60 s run, so their availability is at most about two thirds.
   for (const place of SOUTH)
     expect(many.metrics[`availability.byPlace.${place}`]!.max).toBeLessThan(0.7);
   for (const place of NORTH)

@@ -14,6 +14,6 @@ test('turning off history and trace recording does not change a run’s messages
   expect(unwatched.messages).toEqual(watched.messages);
   expect(unwatched.events).toBe(watched.events);
   expect(unwatched.history).toHaveLength(0);
-  // The hash of an empty trace.
+  // The run without recording (`unwatched`) traced nothing, so its hash is that of an empty trace.
   expect(unwatched.traceHash()).toBe(new Trace().hash());
 });

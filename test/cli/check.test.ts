@@ -33,7 +33,7 @@ const HALF = GOOD.slice(0, 50);
 const SESSIONS =
   '{"id":"reads","sessions":[[[["w","x",1]],[["w","x",2]]],[[["r","x",2]],[["r","x",1]]]]}';
 
-describe('check --json', () => {
+describe('the `check` command with `--json`', () => {
   test('prints one object per history in file order, and continues past an unreadable one', async () => {
     const { objects, code, complaint } = await checked(
       put('all.jsonl', [STALE, HALF, GOOD, SESSIONS].join('\n')),
@@ -153,7 +153,7 @@ describe('the check command in a subprocess', () => {
   });
 });
 
-describe('check usage errors', () => {
+describe('usage errors of the `check` command', () => {
   test.each([
     [[], 'What to check? npm run --silent check -- <file>'],
     [['a', 'b'], 'One file at a time: a, b.'],

@@ -66,103 +66,108 @@ function installCommand(prepare: (source: string) => Promise<string>): Promise<s
   return commands.get(prepare)!;
 }
 
-describe.each(INSTALL_SOURCES)('package installed from %s, read-only', (way, prepare) => {
-  const folder = join(scratch, way, 'empty');
-  const installed = join(folder, 'node_modules/cap-local');
-  const direct = 'node_modules/.bin/cap-local';
+describe.each(INSTALL_SOURCES)(
+  'the npm package, installed from %s into a read-only folder',
+  (way, prepare) => {
+    const folder = join(scratch, way, 'empty');
+    const installed = join(folder, 'node_modules/cap-local');
+    const direct = 'node_modules/.bin/cap-local';
 
-  beforeAll(async () => {
-    mkdirSync(folder, { recursive: true });
-    const install = await installCommand(prepare);
-    // Without `--prefix .`, npm would install into any parent folder that has a package.json.
-    await shellOrThrow(`${install} --prefix . && chmod -R a-w node_modules`, folder);
-  }, LONG);
+    beforeAll(async () => {
+      mkdirSync(folder, { recursive: true });
+      const install = await installCommand(prepare);
+      // Without `--prefix .`, npm would install into any parent folder that has a package.json.
+      await shellOrThrow(`${install} --prefix . && chmod -R a-w node_modules`, folder);
+    }, LONG);
 
-  test('contains only the built page and one script, with no dependencies or source maps', () => {
-    const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
-    expect(packages).toEqual(['cap-local']);
-    const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
-    expect(
-      files.filter((file) => !file.startsWith('dist/') || file.endsWith('.map')).sort(),
-    ).toEqual([
-      'LICENSE',
-      'README.md',
-      'dist',
-      'dist-cli',
-      'dist-cli/installed.mjs',
-      'package.json',
-    ]);
-  });
-
-  test('npx cap-local serves the page and the files that its service worker caches @prove', async () => {
-    const { stderr } = await withServer(
-      `${shown('npx cap-local')} --port 0`,
-      folder,
-      async (address) => {
-        expect(address).toMatch(/^http:\/\/127\.0\.0\.1:/);
-        const page = await fetch(`${address}?embed`);
-        expect(await page.text()).toBe(readFileSync(join(installed, 'dist/index.html'), 'utf8'));
-        const worker = await (await fetch(`${address}sw.js`)).text();
-        const precached: string[] = JSON.parse(/\["[^\]]*"assets\/[^\]]*\]/.exec(worker)![0]);
-        expect(precached.length).toBeGreaterThan(100);
-        for (const file of precached.filter((_, at) => PROVE || at % 20 === 0)) {
-          const { status } = await fetch(address + file, { method: 'HEAD' });
-          expect(status, file).toBe(200);
-        }
-      },
-    );
-    expect(stderr).toBe('');
-  });
-
-  const others = SHOWN.filter(({ command }) =>
-    /^npx cap-local ([a-z]|--version|--help)/.test(command),
-  );
-  test.each(others)('runs the documented command: $command @prove', async ({ command, code }) => {
-    // Starting npx takes a second, so without PROVE=1 only the first command goes through npx.
-    const line =
-      PROVE || command === others[0]?.command ? command : command.replace('npx cap-local', direct);
-    expect(await shell(line, folder)).toMatchObject({
-      code,
-      stdout: expect.stringMatching(/\w/),
+    test('contains only the built page and one script, with no dependencies or source maps', () => {
+      const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
+      expect(packages).toEqual(['cap-local']);
+      const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
+      expect(
+        files.filter((file) => !file.startsWith('dist/') || file.endsWith('.map')).sort(),
+      ).toEqual([
+        'LICENSE',
+        'README.md',
+        'dist',
+        'dist-cli',
+        'dist-cli/installed.mjs',
+        'package.json',
+      ]);
     });
-  });
 
-  test('simulate prints the same trace hash as a run from the sources', async () => {
-    const run = { scenario: 'mumbai', seed: 1, settings: [], interventions: [] };
-    const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, 2_000_000);
-    const printed = await shellOrThrow(`${direct} simulate mumbai --until 2s --json`, folder);
-    expect(JSON.parse(printed).traceHash).toBe(report.traceHash);
-  });
-
-  test('a batch of runs completes, and its worker threads start no web server @prove', async () => {
-    const printed = await shellOrThrow(
-      `${direct} simulate mumbai --until 1s --runs 2 --json`,
-      folder,
-    );
-    expect(JSON.parse(printed).runs).toBe(2);
-  });
-
-  test('help and error messages name the command as it was invoked @prove', async () => {
-    const help = await shellOrThrow(`${direct} --help`, folder);
-    for (const name of [
-      '[--port',
-      'simulate',
-      'check',
-      'swarm',
-      'battery',
-      'systems',
-      'decide',
-      'schema',
-    ])
-      expect(help).toContain(`  cap-local ${name} `);
-    expect(help).not.toMatch(/npm run|bench/);
-    expect(await shellOrThrow(`${direct} --version`, folder)).toBe(`${version}\n`);
-    expect(await shell(`${direct} check`, folder, { npm_command: 'exec' })).toMatchObject({
-      code: 2,
-      stderr: expect.stringContaining('What to check? npx cap-local check <file>'),
+    test('npx cap-local serves the page and the files that its service worker caches @prove', async () => {
+      const { stderr } = await withServer(
+        `${shown('npx cap-local')} --port 0`,
+        folder,
+        async (address) => {
+          expect(address).toMatch(/^http:\/\/127\.0\.0\.1:/);
+          const page = await fetch(`${address}?embed`);
+          expect(await page.text()).toBe(readFileSync(join(installed, 'dist/index.html'), 'utf8'));
+          const worker = await (await fetch(`${address}sw.js`)).text();
+          const precached: string[] = JSON.parse(/\["[^\]]*"assets\/[^\]]*\]/.exec(worker)![0]);
+          expect(precached.length).toBeGreaterThan(100);
+          for (const file of precached.filter((_, at) => PROVE || at % 20 === 0)) {
+            const { status } = await fetch(address + file, { method: 'HEAD' });
+            expect(status, file).toBe(200);
+          }
+        },
+      );
+      expect(stderr).toBe('');
     });
-  });
-});
+
+    const others = SHOWN.filter(({ command }) =>
+      /^npx cap-local ([a-z]|--version|--help)/.test(command),
+    );
+    test.each(others)('runs the documented command: $command @prove', async ({ command, code }) => {
+      // Starting npx takes a second, so without PROVE=1 only the first command goes through npx.
+      const line =
+        PROVE || command === others[0]?.command
+          ? command
+          : command.replace('npx cap-local', direct);
+      expect(await shell(line, folder)).toMatchObject({
+        code,
+        stdout: expect.stringMatching(/\w/),
+      });
+    });
+
+    test('simulate prints the same trace hash as a run from the sources', async () => {
+      const run = { scenario: 'mumbai', seed: 1, settings: [], interventions: [] };
+      const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, 2_000_000);
+      const printed = await shellOrThrow(`${direct} simulate mumbai --until 2s --json`, folder);
+      expect(JSON.parse(printed).traceHash).toBe(report.traceHash);
+    });
+
+    test('a batch of runs completes, and its worker threads start no web server @prove', async () => {
+      const printed = await shellOrThrow(
+        `${direct} simulate mumbai --until 1s --runs 2 --json`,
+        folder,
+      );
+      expect(JSON.parse(printed).runs).toBe(2);
+    });
+
+    test('help and error messages name the command as it was invoked @prove', async () => {
+      const help = await shellOrThrow(`${direct} --help`, folder);
+      for (const name of [
+        '[--port',
+        'simulate',
+        'check',
+        'swarm',
+        'battery',
+        'systems',
+        'decide',
+        'schema',
+      ])
+        expect(help).toContain(`  cap-local ${name} `);
+      expect(help).not.toMatch(/npm run|bench/);
+      expect(await shellOrThrow(`${direct} --version`, folder)).toBe(`${version}\n`);
+      expect(await shell(`${direct} check`, folder, { npm_command: 'exec' })).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining('What to check? npx cap-local check <file>'),
+      });
+    });
+  },
+);
 
 test.each(INSTALL_SOURCES)(
   '`cap-local` serves the page after a global install from %s @prove',
@@ -190,6 +195,7 @@ test('the prepare script builds nothing when the repository installs its own dep
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>
     shell('node src/cli/prepare.mjs', clone, { npm_command, npm_config_local_prefix });
   expect(await prepare('ci', clone)).toEqual({ code: 0, stdout: '', stderr: '' });
-  // In another project `prepare` must build. The error about the missing Vite shows that it tried.
+  // When the package is installed into another project, `prepare` must build it. Vite is not installed here, so an
+  // error that names Vite shows that it tried.
   expect((await prepare('ci', scratch)).stderr).toContain("'vite'");
 });

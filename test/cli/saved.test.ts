@@ -55,7 +55,8 @@ test('warns about interventions that fall after the chosen end time', async () =
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // No warning if `--until` cuts off the scenario's own timeline, but one if its `duration` does.
+  // The scenario schedules a cut at 20 s. Stopping earlier with `--until` gives no warning, but a scenario `duration`
+  // that ends before the cut does.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };
@@ -87,7 +88,7 @@ test('warns when a scenario file’s settings override --mode', async () => {
   );
 });
 
-test('warns about a likely unit error and gives its line number', async () => {
+test('warns about a latency that was probably given in the wrong unit, and gives its line number', async () => {
   const draft = smallDraft();
   const fast = { ...draft.fibres[0]!, latency: { kind: 'constant', micros: 15 } };
   const more = Array.from({ length: 5 }, (_, i) => ({ ...fast, id: `cable-${i}` }));

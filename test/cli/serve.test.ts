@@ -118,7 +118,7 @@ test.each([
   ['identity', false],
   ['', false],
 ])(
-  'with Accept-Encoding "%s", whether a script is gzipped is %s',
+  'for the request header Accept-Encoding "%s", the server gzips a script: %s',
   async (accepted, isCompressed) => {
     const { headers, body } = await sent(`${await started()}assets/long.js`, {
       'Accept-Encoding': accepted,

@@ -36,7 +36,7 @@ test('--list prints the built-in scenarios @prove', async () => {
   expect(stdout.split('\n').map((line) => line.split(/\s/)[0])).toEqual([...names, '']);
 });
 
-describe('simulate: a single run', () => {
+describe('the `simulate` command with a single run', () => {
   test('prints a report with the documented fields and consistent totals @prove', async () => {
     const report = await commandJson<RunReport>(...CUT, '--mode', 'cp', '--seed', '3');
     expect(Object.keys(report)).toEqual([
@@ -312,7 +312,7 @@ test('two commands started concurrently in a fresh clone both succeed and share 
   expect(cached.filter((name) => name.startsWith('build-'))).toEqual([]);
 });
 
-describe('simulate: named metrics (readings)', () => {
+describe('the named metrics (`readings`) in the output of `simulate`', () => {
   test('a report includes the common metrics and those of its case study, keyed by name @prove', async () => {
     const { readings, availability, latencyMs, consistency } = await commandJson<RunReport>(
       'simulate',

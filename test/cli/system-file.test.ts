@@ -35,7 +35,7 @@ function edited(changes: Record<string, unknown>): string {
 }
 
 test.each(BUILT_IN_SYSTEMS)(
-  '$scenario.name round-trips through its file and its link @prove',
+  'the case study $scenario.name is unchanged after being saved and reopened as a file and as a link @prove',
   async (system) => {
     const { name } = system.scenario;
     const [en, hinglish, hi] = await Promise.all(
@@ -46,7 +46,7 @@ test.each(BUILT_IN_SYSTEMS)(
     validate(JSON.parse(text));
     expect(validate.errors ?? []).toEqual([]);
 
-    // Test the link with the Hindi text, which takes the most bytes.
+    // Put the case study's Hindi text in the share link, because it takes the most bytes of all the languages.
     const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
     const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
     const link = encoded.ok ? decodeLink(encoded.value) : encoded;
@@ -212,7 +212,7 @@ test('a metric added to a case study file is measured, and a wrong expected rang
 });
 
 test.each(['systems', 'simulate'])(
-  '%s reports the line of an error in a case study file and exits with 2 @prove',
+  'the `%s` command reports the line of an error in a case study file and exits with 2 @prove',
   async (name) => {
     const text = edited(named({ ...OK, site: 'pune' }));
     const line = text.split('\n').findIndex((one) => one.includes('pune')) + 1;

@@ -1,4 +1,4 @@
-/** Runs `systems` in a child process, because its worker threads need the built bundle. */
+/** Tests the CLI's `systems` command. It is run in a child process, because its worker threads need the built bundle. */
 import { expect, test, vi } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { command } from './command.ts';

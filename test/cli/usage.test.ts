@@ -60,7 +60,7 @@ describe('bad input is rejected with a one-line message that names it', () => {
     [['FOLDER/large.json'], 'large.json'],
     [['FOLDER/host.json'], 'nariman-point'],
     [['FOLDER/extra.json'], 'colour'],
-  ])('simulate %j', async (options, names) => {
+  ])('`simulate` with the arguments %j', async (options, names) => {
     const message = await refusal(
       simulate(options.map((option) => option.replace('FOLDER', folder))),
     );
@@ -73,12 +73,15 @@ describe('bad input is rejected with a one-line message that names it', () => {
     [['--lang=hi', 'pune'], 'नाम का न सिनेरियो है'],
     [['--lang', 'hi', '--colour'], 'ऑप्शन'],
     [['--lang', 'hi', 'FOLDER/extra.json'], 'colour'],
-  ])('simulate %j, in the language given by --lang', async (options, names) => {
-    const message = await refusal(
-      simulate(options.map((option) => option.replace('FOLDER', folder))),
-    );
-    expect(message).toContain(names);
-  });
+  ])(
+    '`simulate` with the arguments %j reports its error in the language given by --lang',
+    async (options, names) => {
+      const message = await refusal(
+        simulate(options.map((option) => option.replace('FOLDER', folder))),
+      );
+      expect(message).toContain(names);
+    },
+  );
 
   test.each([
     [['--only', 'P99'], 'P99'],
@@ -90,7 +93,7 @@ describe('bad input is rejected with a one-line message that names it', () => {
 });
 
 test.each([[['--help']], [['simulate', '-h']], [['bench', '--help']]])(
-  '%j prints usage and exits with 0',
+  'the command line prints its usage and exits with 0 when given %j',
   async (options) => {
     const { code, stdout, stderr } = await command(options);
     expect([code, stderr]).toEqual([0, '']);

@@ -37,12 +37,14 @@ const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['qui
 function shortened(command: string, code: number): string {
   // Do not shorten a command that is expected to fail: it may need all its runs to find the violation.
   if (PROVE && code !== 0) return command;
-  // The `systems` command checks claims about mean values, so it needs several runs.
+  // Cut each command down to a single run, except `systems`. That command checks expected mean values, which need
+  // several runs.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;
   if (/--table/.test(fewer) && !/--runs/.test(fewer)) return `${fewer} --runs 2`;
-  // Do not shorten a run whose output a later command may read.
+  // Only `simulate` commands are cut to 2 s. Those that list scenarios, write a history, or redirect or pipe their
+  // output are left as they are, because a later command may read that output.
   if (!/ simulate -- /.test(fewer) || /--(list|history)|[>|]/.test(fewer)) return fewer;
   return `${fewer.replace(/ --until \S+/, '')} --until 2s`;
 }
@@ -86,7 +88,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }), LONG);
 
 const WITH_COMMANDS = PAGES.filter((page) => commandsOf(page).length > 0);
 
-describe.each(WITH_COMMANDS)('commands in $path', (page) => {
+describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page $path', (page) => {
   const commands = commandsOf(page);
 
   // Save the manual page's named JSON examples as files, because its commands may refer to them.

@@ -74,7 +74,7 @@ test('every page of the manual can be reached from the README', () => {
   expect(PAGES.map(({ path }) => path).filter((path) => !reached.has(path))).toEqual([]);
 });
 
-describe('JSON examples in the engine’s manual, merged into the complete example, parse and run', () => {
+describe('each JSON snippet in the engine’s manual parses and runs when merged into the manual’s complete scenario', () => {
   const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
   // Skip JSON examples of lessons and metrics, which are not scenarios. test/lesson runs the lesson example.
   const examples = PAGES.filter(({ path }) =>

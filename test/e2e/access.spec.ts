@@ -193,6 +193,7 @@ test('every Tab stop shows a focus indicator, and the Tab order follows the layo
     if (stop === null) break;
     if (stops.at(-1) !== stop) stops.push(stop);
   }
-  // The first Tab stop, reported as `elsewhere`, is the shared-link banner.
+  // `elsewhere` means outside the map, the side column and the bar. Here it is the shared-link banner, which gets the
+  // focus first.
   expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
 });

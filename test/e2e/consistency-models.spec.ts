@@ -79,7 +79,7 @@ test('imported histories show their violated consistency models, each with a pro
   }
 });
 
-test('a model is shown as untested until the run has operations that exercise it @prove', async ({
+test('a consistency model is shown as untested until the run has operations that could violate it @prove', async ({
   page,
 }) => {
   const { ladder } = CHECKER_CATALOGUES.en.says;

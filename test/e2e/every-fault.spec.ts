@@ -16,7 +16,8 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> {
   await fault.act(user);
   if (fault.done !== null) await user.told(fault.done);
-  // By keyboard, one fault may take several interventions, one per link.
+  // Undo once per intervention. With the keyboard, a single fault may have been entered as several interventions, one
+  // for each link.
   for (const _ of fault.kinds(user.way)) {
     await user.undo();
     await user.told(words.notices.undone({ what: '' }).split(':')[0]!);

@@ -20,7 +20,7 @@ interface Size {
   readonly name: string;
   readonly width: number;
   readonly height: number;
-  /** The browser's default font size in px. Defaults to 16. */
+  /** The default font size, in px, that the browser is configured with. 16 if omitted. */
   readonly letters?: number;
 }
 
@@ -224,7 +224,7 @@ test.describe('layout at every screen and font size', () => {
       });
     }
 
-    test(`a long list fits: ${language} @prove`, async ({ page }) => {
+    test(`a long list of items fits on the screen: ${language} @prove`, async ({ page }) => {
       await presetLanguage(page, language, false);
       await openRun(page, LISTED, 3_000_000);
       await page.locator('.side select').first().selectOption('2');

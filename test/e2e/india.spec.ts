@@ -47,7 +47,7 @@ test('@touch on the India map, a drag across links partitions Delhi', async ({ p
   await expect(page.locator('.map-sign')).toHaveCount(5);
 });
 
-test('a city’s value label expands to its three replicas by keyboard, and a replica opens the inspector @prove', async ({
+test('with the keyboard, a city’s label on the map expands into its three replicas, and choosing one opens the inspector @prove', async ({
   page,
 }) => {
   await openRun(page, india({ interventions: [] }), 2_000_000);

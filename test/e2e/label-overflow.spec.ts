@@ -4,7 +4,10 @@ import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-/** Lists the `within` texts that overflow the right edge of their `ground` element, with the overflow in px. */
+/**
+ * `ground` and `within` are CSS selectors. In each of `places`, finds the texts matching `within` that extend past the
+ * right edge of the `ground` element, and lists each with its overflow in px.
+ */
 const crossing = (places: Locator, ground: string, within: string): Promise<string[]> =>
   places.evaluateAll(
     (found, [on, texts]) =>

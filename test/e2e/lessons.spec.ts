@@ -28,7 +28,7 @@ test('opening a link to an exercise’s solution checks that solution again', as
   await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
 });
 
-test('free play’s controls are hidden while a lesson loads, and return if loading fails @prove', async ({
+test('the playground controls are hidden while a lesson loads, and reappear if loading fails @prove', async ({
   page,
 }) => {
   await presetLanguage(page, 'en', true);
@@ -72,7 +72,7 @@ test('the first lesson can be completed by keyboard alone @prove', async ({ page
   await expect(text(page, /CP stays linearizable by refusing/)).toBeVisible();
 });
 
-test('the lesson on pending payments can be completed using only ARIA roles and names @prove @touch', async ({
+test('the lesson on pending payments can be completed by finding every control through its ARIA role and name @prove @touch', async ({
   page,
 }) => {
   const found: string[] = [];

@@ -276,7 +276,7 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
   expect(errors).toEqual([]);
 });
 
-test.describe('the recipient of a shared link', () => {
+test.describe('opening a shared link in a browser that is set to another language', () => {
   test.use({ locale: 'hi-IN' });
 
   test('sees a summary of the run in their own language and can play it from the start @touch @prove', async ({

@@ -79,7 +79,7 @@ test('clicking a chart selects that second, and playback continues while the pan
   await expect(dialog(page)).toContainText(meters.charts.newest);
   await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
   await dialog(page).getByRole('button', { name: meters.charts.newest }).first().click();
-  // The chart now selects the latest second, whose exact value depends on timing.
+  // The chart now selects its latest second. Which one that is depends on timing, so accept any from 6 s on.
   await expect(moment).toHaveAttribute('aria-valuetext', /^([6-9]|\d\d)–/);
 });
 

@@ -36,7 +36,7 @@ test.describe('on a 360x640 touch screen', () => {
     contextOptions: { reducedMotion: 'reduce' },
   });
 
-  test('a fault menu fits within the map, and Escape or a tap outside closes it @prove', async ({
+  test('the menu for injecting a fault fits within the map, and Escape or a tap outside closes it @prove', async ({
     page,
   }) => {
     await cutFree(page);
@@ -82,7 +82,8 @@ test.describe('on a 360x640 touch screen', () => {
       await expect(name).toBeVisible();
       expect((await boxOf(name)).right).toBeLessThan(360);
     }
-    // The row is too narrow for the site's full name; a tap reveals it.
+    // The payment's result row is too narrow for the full name of the replica's site, so tap it to open a panel that
+    // shows the name.
     await on.ticket(visit, 'asha').getByRole('button').tap();
     await expect(
       on.panel(visit).getByText(placeName(words, 'nariman-point')).first(),
@@ -107,7 +108,8 @@ test.describe('on a 360x640 touch screen', () => {
     expect(await boxOf(map)).toEqual(atRest);
     await page.keyboard.press('m');
     await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
-    // The map is too short for both partition sides' status texts, so only the southern one is shown.
+    // Each side of the partition has a label on the map. The map is too short for both to include a status text, so
+    // only the southern label has one; the northern label is still visible.
     await expect(on.chip(visit, 'south')).toContainText(words.map.statementsBrief['answers-alone']);
     await expect(on.chip(visit, 'north')).toBeVisible();
     expect(await boxOf(map)).toEqual(atRest);
@@ -145,7 +147,10 @@ test.describe('on a 360x640 touch screen', () => {
       page,
     }) => {
       const visit = await on.visit(page, id);
-      /** Measure all controls in one evaluation, because the app replaces the pre-rendered ones at startup. */
+      /**
+       * Asserts that each matching control is at least `least` px wide and high. All are measured in a single call,
+       * because at startup the app replaces the pre-rendered controls with new elements.
+       */
       const expectRoom = async (pressed: Locator, least: number): Promise<void> => {
         await expect(pressed.first()).toBeVisible();
         const sides = await pressed.evaluateAll((all) =>

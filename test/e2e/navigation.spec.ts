@@ -244,7 +244,7 @@ for (const [width, height] of [
   });
 }
 
-test.describe('a browser set to Hindi', () => {
+test.describe('the app in a browser whose language is Hindi', () => {
   test.use({ locale: 'hi-IN' });
 
   test('shows no English text before the script loads, then shows Hindi @prove', async ({

@@ -74,7 +74,7 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
   },
 });
 
-test.describe('the guided intro, animated', () => {
+test.describe('the guided intro with animations on', () => {
   test('plays to the closing screen by mouse @prove', async ({ page }) => {
     const visit = await on.visit(page);
     await playOpening(visit, byMouse(visit));
@@ -156,7 +156,8 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // Under 13 captions: the intro skips some network messages, or it would take twice as many presses.
+  // The intro must reach the cut in fewer than 13 captions. It achieves this by not stopping at every network message,
+  // which would take twice as many presses.
   expect(all.length).toBeLessThan(13);
 });
 
@@ -258,7 +259,7 @@ test.describe('the language menu on a phone', () => {
   });
 });
 
-test.describe('a phone in landscape', () => {
+test.describe('the page on a phone in landscape orientation', () => {
   test.use({ viewport: { width: 640, height: 360 } });
 
   test('keeps the map over 250 px tall with the controls and dashboard in view @touch-only', async ({

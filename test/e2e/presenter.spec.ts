@@ -85,7 +85,8 @@ test('in free play, a presentation remote steps forward and back through events 
   await expect(play).toBeVisible();
   await page.keyboard.press('1');
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  // Step back to the link cut: the "viewing the past" banner must not cover the partition side's label.
+  // Play on, then step back to the moment when the link was cut. The "viewing the past" banner that appears must not
+  // cover the label of the southern side of the partition.
   const time = page.locator('.time-line');
   const cutAt = (await time.getAttribute('aria-valuenow'))!;
   await play.click();

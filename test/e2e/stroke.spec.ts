@@ -138,7 +138,8 @@ test('a cut that causes no partition reroutes messages, and a toast shows the ex
 
   await draw(mouse(page), await lineAcross(page, ['dadar-sion-rail']));
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
-  // The detour Nariman Point - Vashi - BKC takes 24.5 + 19.5 ms; the link that was cut took 20 ms.
+  // The detour from Nariman Point via Vashi to BKC takes 24.5 + 19.5 = 44 ms. The link that was cut took 20 ms, so the
+  // extra latency is 24 ms.
   const more = {
     via: placeName(words, 'vashi'),
     extra: 24_000,

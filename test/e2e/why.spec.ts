@@ -27,7 +27,10 @@ const look: Intervention = {
   act: { kind: 'check', key: 'wallet' },
 };
 
-/** Client Asha's write is lost in a not yet detected partition, so client Ravi gets a stale read. */
+/**
+ * Client Asha pays just after a partition begins, before the replicas have detected it. Her write's replication
+ * messages are lost, so client Ravi gets a stale read.
+ */
 const LOST_REPLICATION = runOf('ap', {
   interventions: [
     { kind: 'cut', at: 1_600_000, fibres: ISLAND_CITY },
@@ -101,7 +104,8 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
     await expect(show).toBeFocused({ timeout: 100 });
   }).toPass();
   await page.keyboard.press('Enter');
-  // The write was never sent, as the partition was already detected, so all its cut links are highlighted.
+  // The missed write was never sent, because the partition had already been detected. No single link dropped it, so
+  // every cut link of the partition is highlighted.
   await expectLit(page, ISLAND_CITY.length);
   await expect(page.getByRole('button', { name: proofEn.backTo({ at: MOMENT }) })).toBeFocused();
   await page.keyboard.press('Escape');

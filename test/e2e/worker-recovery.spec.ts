@@ -1,4 +1,7 @@
-/** Kills workers at random times and checks recovery. Its duration is machine-dependent, so only reported. */
+/**
+ * Kills workers at random times and checks that the app recovers. The time that recovery takes depends on the machine,
+ * so it is reported but not asserted.
+ */
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/share/others.ts';
 import { en } from '../../src/i18n/en.ts';
@@ -7,7 +10,10 @@ import { expect, test } from './steps/test.ts';
 
 const KILLS = process.env['PROVE'] ? 20 : 3;
 
-/** A worker, with the time at which it last sent a complete (`settled`) frame of the displayed run. */
+/**
+ * A `Worker` with `shownMs`: the `performance.now()` time at which it last sent a complete (`settled`) frame of the
+ * displayed run.
+ */
 type Watched = Worker & { shownMs?: number };
 
 /** Wraps `Worker` to record every instance, so that a test can terminate one without notifying the page. */

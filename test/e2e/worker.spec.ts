@@ -59,7 +59,8 @@ test('an unresponsive worker is replaced, and the run continues from the same pl
   page,
 }) => {
   await page.addInitScript(() => {
-    // Disable the worker that precomputes other modes: its frames would be mistaken for the displayed run's.
+    // Pretend that data saving is on, so that the app starts no extra worker to precompute other modes. This test would
+    // mistake that worker's frames for those of the displayed run.
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
     let hosting: Worker;
     const Real = window.Worker;

@@ -66,7 +66,7 @@ function crowded(
   return { ...scenario, clients: [...scenario.clients, ...crowd] };
 }
 
-describe('retries', () => {
+describe('client retries', () => {
   test.each(['cp', 'ap'] as const)(
     'under %s, a payment retried after a lost reply is debited once with the same request id, and twice with a new id',
     (mode) => {
@@ -135,7 +135,7 @@ describe('retries', () => {
   });
 });
 
-describe('the waiting room', () => {
+describe('the waiting room, which queues requests and admits them at a fixed rate', () => {
   const room = { waitingRoom: { rate: 20 } };
 
   test('admits requests at its configured rate, in arrival order, and loses none', () => {
@@ -173,7 +173,7 @@ describe('the waiting room', () => {
     expect(paid!.finishedAt).toBeGreaterThan(ms(5000));
   });
 
-  test('skips a client whose previous request is still awaiting a reply', () => {
+  test('the admission queue passes over a client whose previous request is still awaiting a reply', () => {
     const paused: Intervention = { kind: 'pause', at: ms(1000), host: 'north' };
     const run = ran(crowded(3, 100, 3000, { mode: 'ap' }, { waitingRoom: { rate: 1000 } }), 3100, [
       paused,
@@ -217,7 +217,7 @@ test('a bounded host queue that counts only client requests rejects the excess i
   expect(refused).toBe(requests!.read({ measure: 'requests', reason: 'overload' }));
 });
 
-describe('validation', () => {
+describe('validation of retry and admission queue settings', () => {
   test.each([
     [{ waitingRoom: { rate: -1 } }, 'waitingRoom.rate'],
     [{ timeline: [rate(1, 2.5)] }, 'timeline.0.value'],

@@ -37,47 +37,51 @@ const own = (service: Partial<ServiceSettings>, base = mumbai): Scenario => ({
   services: { main: { ...base.services['main']!, ...service } },
 });
 
-describe.each(MODES)('asShipped (the real systems’ defaults) under %s', (mode) => {
-  it('every upstream default differs from this simulator’s default', () => {
-    const settings = writtenOut('mumbai', mode);
-    const named = UPSTREAM_DEFAULTS.filter(
-      ({ modes, sets }) => modes.includes(mode) && sets !== null,
-    );
-    expect([...new Set(settings.map(({ by }) => by))]).toEqual(named.map(({ id }) => id));
-    for (const { id } of named) {
-      const alone = settings
-        .filter(({ by }) => by === id)
-        .map(({ path, value }) => ({ path, value }));
-      expect(configOf({ mode, settings: alone }), id).not.toEqual(configOf({ mode }));
-    }
-  });
-
-  it('produces the same run as setting each upstream default explicitly', () => {
-    const settings = writtenOut('mumbai-island-cut', mode).map(({ path, value }) => ({
-      path,
-      value,
-    }));
-    const scenario = 'mumbai-island-cut';
-    const byName = simulated({ scenario, mode, settings: [AS_SHIPPED] }, ms(13_000));
-    expect(simulated({ scenario, mode, settings }, ms(13_000)).traceHash()).toBe(
-      byName.traceHash(),
-    );
-  });
-
-  it('changes the configuration of every built-in scenario when true, and of none when false @prove', () => {
-    for (const { name: scenario } of BUILT_IN) {
-      expect(shipped({ scenario, mode })).not.toEqual(configOf({ scenario, mode }));
-      expect(configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] })).toEqual(
-        configOf({ scenario, mode }),
+describe.each(MODES)(
+  'the `asShipped` setting, which applies the real systems’ defaults, in mode %s',
+  (mode) => {
+    it('each default of the real systems, applied alone, changes the simulator’s default configuration', () => {
+      const settings = writtenOut('mumbai', mode);
+      const named = UPSTREAM_DEFAULTS.filter(
+        ({ modes, sets }) => modes.includes(mode) && sets !== null,
       );
-      // Only `cassandra-india` sets its own consistency levels, which override the AP defaults.
-      const own = scenario === 'cassandra-india' && mode === 'ap' ? ['read', 'write'] : [];
-      expect(asShippedExceptions(runOf({ scenario, mode })).map(({ path }) => path)).toEqual(
-        own.map((level) => `services.main.${level}`),
+      expect([...new Set(settings.map(({ by }) => by))]).toEqual(named.map(({ id }) => id));
+      for (const { id } of named) {
+        const alone = settings
+          .filter(({ by }) => by === id)
+          .map(({ path, value }) => ({ path, value }));
+        expect(configOf({ mode, settings: alone }), id).not.toEqual(configOf({ mode }));
+      }
+    });
+
+    it('produces the same run as setting each upstream default explicitly', () => {
+      const settings = writtenOut('mumbai-island-cut', mode).map(({ path, value }) => ({
+        path,
+        value,
+      }));
+      const scenario = 'mumbai-island-cut';
+      const byName = simulated({ scenario, mode, settings: [AS_SHIPPED] }, ms(13_000));
+      expect(simulated({ scenario, mode, settings }, ms(13_000)).traceHash()).toBe(
+        byName.traceHash(),
       );
-    }
-  });
-});
+    });
+
+    it('changes the configuration of every built-in scenario when true, and of none when false @prove', () => {
+      for (const { name: scenario } of BUILT_IN) {
+        expect(shipped({ scenario, mode })).not.toEqual(configOf({ scenario, mode }));
+        expect(
+          configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] }),
+        ).toEqual(configOf({ scenario, mode }));
+        // `asShippedExceptions` lists the settings with which a scenario overrides the real systems' defaults. The only
+        // ones are the read and write levels of `cassandra-india` under AP.
+        const own = scenario === 'cassandra-india' && mode === 'ap' ? ['read', 'write'] : [];
+        expect(asShippedExceptions(runOf({ scenario, mode })).map(({ path }) => path)).toEqual(
+          own.map((level) => `services.main.${level}`),
+        );
+      }
+    });
+  },
+);
 
 test('asShipped applies the documented defaults of etcd, Cassandra and Dynamo', () => {
   expect(shipped({ scenario: 'india', mode: 'cp' })).toMatchObject({
@@ -118,14 +122,14 @@ test('with Cassandra’s defaults, hinted handoff waits for its next periodic ru
     return simulated(run, ms(11_000)).measures().convergedAt ?? Infinity;
   };
   expect(caughtUp('return')).toBeLessThan(ms(6000));
-  // Hinted handoff runs every 4 s, so the replica catches up just after 8 s.
+  // The partition heals at 5 s. Hinted handoff runs every 4 s, so its next run, at 8 s, brings the replica up to date.
   expect(caughtUp('interval')).toBeGreaterThanOrEqual(ms(8000));
   expect(caughtUp('interval')).toBeLessThan(ms(9000));
   expect(shipped({ mode: 'tunable' })).toMatchObject({ handOffAt: 'interval' });
 });
 
-describe('asShipped with explicit settings', () => {
-  it('does not override a scenario’s explicit value or the settings related to it', () => {
+describe('applying real databases’ defaults (`asShipped`) when some settings are given explicitly', () => {
+  it('`asShipped` (the real systems’ defaults) does not override a value that the scenario sets, or the settings tied to it', () => {
     const scenario = own({ raft: { heartbeat: 70_000 } });
     expect(shipped({ scenario })).toMatchObject({
       heartbeat: 70_000,
@@ -142,7 +146,7 @@ describe('asShipped with explicit settings', () => {
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ n: 4, stamp: 'client' });
   });
 
-  it('keeps the user’s read and write levels in tunable mode', () => {
+  it('applying real Cassandra’s defaults keeps the read and write levels that the user set in tunable mode', () => {
     const settings = [{ path: 'services.main.read', value: 'ALL' }];
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ read: 'ALL', n: 3 });
     // W = 4 needs more than Cassandra's default of three replicas, so N stays at 5.

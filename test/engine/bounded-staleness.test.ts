@@ -69,8 +69,8 @@ test('clock skew does not change the reported age of a read', () => {
   expect(agesOf([...skewed, ...CUT])).toEqual(agesOf(CUT));
 });
 
-test('a read’s reported age accounts for a write whose coordinator crashed before saving it', () => {
-  // The write reaches b but never c, and a crashes before its disk write completes.
+test('the staleness that a read reports allows for a write that it missed because the coordinator crashed before saving it', () => {
+  // The write reaches replica `b` but never `c`. Its coordinator `a` crashes before its own disk write completes.
   const timeline: Intervention[] = [
     { kind: 'block', at: SECOND, pairs: [['a', 'c']] },
     pay(2 * SECOND, 'a', 100),

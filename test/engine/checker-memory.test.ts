@@ -56,7 +56,7 @@ test('after a mode switch, a pre-switch version is readable until a newer one is
   ).toBe(7);
 });
 
-test('the checker admits a version with no known write only once, and only if it predates the mode switch', () => {
+test('after a mode switch, a version with no recorded write is accepted only once, and only if it predates the switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

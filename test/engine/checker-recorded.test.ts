@@ -44,12 +44,12 @@ function firstViolation(rows: readonly Row[]): Violation | null {
   return null;
 }
 
-describe('recorded histories', () => {
+describe('the linearizability checker on recorded histories with known verdicts', () => {
   const file = new URL('../../../shared/histories/fuzz-unique-register.jsonl', import.meta.url);
   if (!existsSync(file)) console.log('skipped: ../shared/histories is absent');
 
   test.runIf(existsSync(file))(
-    'the checker finds the recorded first violating event, or none, in all 500 histories',
+    'in all 500 histories, the checker finds the expected first violating event, or no violation if none is expected',
     () => {
       const histories = readFileSync(file, 'utf8')
         .trim()
@@ -184,8 +184,8 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
   ],
 ];
 
-describe('known-bad histories', () => {
-  test.each(KNOWN_BAD)('rejects %s as %s', (_, kind, rows) => {
+describe('the linearizability checker on histories with a known violation', () => {
+  test.each(KNOWN_BAD)('rejects the history “%s” with a violation of kind %s', (_, kind, rows) => {
     expect(linearizable(eventsFrom(rows))).toBe(false);
     expect(linearizable(eventsFrom(rows.slice(0, -1)))).toBe(true);
     const found = firstViolation(rows)!;
@@ -278,10 +278,13 @@ const verdictOf = (events: readonly HistoryEvent[]): boolean => {
   return events.every((event) => checker.push(event) === null);
 };
 
-test.each(Object.entries(MUTANTS))('the known histories expose a checker that %s', (_, mangle) => {
-  const known = [...KNOWN_BAD.map(([, , rows]) => rows), ...KNOWN_GOOD.map(([, rows]) => rows)];
-  const caught = known
-    .map((rows) => eventsFrom(rows))
-    .filter((events) => verdictOf(mangle(events)) !== linearizable(events));
-  expect(caught.length).toBeGreaterThan(0);
-});
+test.each(Object.entries(MUTANTS))(
+  'at least one of the known good and bad histories gets a wrong verdict from a faulty checker that %s',
+  (_, mangle) => {
+    const known = [...KNOWN_BAD.map(([, , rows]) => rows), ...KNOWN_GOOD.map(([, rows]) => rows)];
+    const caught = known
+      .map((rows) => eventsFrom(rows))
+      .filter((events) => verdictOf(mangle(events)) !== linearizable(events));
+    expect(caught.length).toBeGreaterThan(0);
+  },
+);

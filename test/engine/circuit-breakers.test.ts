@@ -31,7 +31,7 @@ test('an open breaker rejects only the requests that need its service', () => {
   expect(entered(open, ['other'], 99)).not.toBeNull();
 });
 
-test('a half-open breaker admits one trial, reopens on its timeout and closes on its reply', () => {
+test('a half-open circuit breaker admits one trial request, then reopens if that times out and closes if it is answered', () => {
   const open = timeouts(3, NO_BREAKERS, 0);
   const trying = entered(open, ['bank'], 100)!;
   expect(letsIn(trying, 101)).toBe(false);
@@ -44,6 +44,7 @@ test('a half-open breaker stays half-open until its own trial request ends', () 
   expect(letsIn(trying, 1000)).toBe(false);
   expect(letsIn(timeouts(1, trying, 110), 1000)).toBe(false);
   expect(letsIn(recordBreakerTimeout(trying, 'bank', TRIAL, SETTINGS, 150), 250)).toBe(true);
-  // `false` means that the breaker's earlier trial request has ended, so a new trial is admitted.
+  // The last argument, `false`, says that the earlier trial request is no longer in progress. The half-open breaker
+  // therefore admits a new trial request.
   expect(entered(trying, ['bank'], 200, false)).not.toBeNull();
 });

@@ -45,7 +45,7 @@ function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
   return simulated({ scenario }, ms(12_000)).measures();
 }
 
-describe('Raft leases', () => {
+describe('stale reads caused by clock errors when Raft serves reads under a lease', () => {
   const ALONE = ['worli-bkc', 'worli-vashi'];
   /** The leader is isolated at 3 s. One client pays at the new leader, then another reads at the old one. */
   const read = (raft: RaftScenarioSettings, drifts: readonly number[], more: Intervention[] = []) =>
@@ -73,14 +73,18 @@ describe('Raft leases', () => {
   test.each([
     ['the leader’s clock is slow', SLOW_LEADER],
     ['the others’ clocks are fast', [0, 500_000, 450_000]],
-  ])('when %s beyond the drift bound, violations are attributed to clock skew', (_, drifts) => {
-    const shift = drifts === SLOW_LEADER ? [] : [pay(ms(3780), 'ravi', 1), check(ms(3870), 'asha')];
-    const { violations } = read({}, drifts, shift);
-    expect(violations.length).toBeGreaterThan(0);
-    for (const { cause } of violations) {
-      expect(cause).toMatchObject({ kind: 'skew', lease: true, replica: 0 });
-    }
-  });
+  ])(
+    'when %s by more than the drift bound allows, the violations are attributed to clock skew',
+    (_, drifts) => {
+      const shift =
+        drifts === SLOW_LEADER ? [] : [pay(ms(3780), 'ravi', 1), check(ms(3870), 'asha')];
+      const { violations } = read({}, drifts, shift);
+      expect(violations.length).toBeGreaterThan(0);
+      for (const { cause } of violations) {
+        expect(cause).toMatchObject({ kind: 'skew', lease: true, replica: 0 });
+      }
+    },
+  );
 
   test('drift within the bound causes no stale read, unless an injected bug ignores the bound', () => {
     const wide = { driftBound: 400_000 };
@@ -106,7 +110,7 @@ describe('Raft leases', () => {
   });
 });
 
-describe('last writer wins', () => {
+describe('last-writer-wins with correct and with skewed clocks', () => {
   const BLIND: Partial<ServiceSettings> = {
     mode: 'tunable',
     read: 'QUORUM',

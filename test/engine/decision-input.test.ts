@@ -37,7 +37,7 @@ const MATRIX = [
 ];
 const TABS = CSV.replaceAll(',', '\t');
 
-describe('a table of round trips', () => {
+describe('parsing a table of round-trip times between sites', () => {
   test.each(
     Object.entries({
       commas: CSV,
@@ -133,7 +133,7 @@ describe('a table of round trips', () => {
     ]);
   });
 
-  test('skips the top-left cell as a label if the diagonal holds plausible within-site latencies', () => {
+  test('treats the top-left cell as a heading, not a site, if the diagonal then holds plausible within-site latencies', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
@@ -196,7 +196,7 @@ describe('a table of round trips', () => {
   });
 });
 
-describe('a decision file', () => {
+describe('the input file for comparing consistency levels (a decision file)', () => {
   const fileOf = (more: object) =>
     JSON.stringify(
       { version: 1, kind: 'decision', sites: [{ id: 'mumbai' }, { id: 'delhi' }], ...more },

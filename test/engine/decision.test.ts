@@ -35,126 +35,139 @@ const grid = () => (measured ??= plan.rows.map((_, row) => cellsOf(plan, row)));
 const cell = (level: DecisionLevel, failure: string) =>
   grid()[plan.decision.levels.indexOf(level)]![plan.columns.findIndex(({ id }) => id === failure)]!;
 
-describe('three cities with round trips of 30, 25 and 40 ms', { timeout: LONG }, () => {
-  const NO = Infinity;
-  /** Rows: a failure, each city's expected ms for one quorum round, and the same for Raft led from Mumbai. */
-  const CALCULATED = [
-    ['none', [25, 30, 25], [25, 55, 50]],
-    ['off:Mumbai', [NO, 40, 40], null],
-    ['off:Delhi', [25, NO, 25], [25, NO, 50]],
-    ['off:Bengaluru', [30, 30, NO], [30, 60, NO]],
-    ['apart:Mumbai:Delhi', [25, 40, 25], [25, NO, 50]],
-    ['apart:Mumbai:Bengaluru', [30, 30, 40], [30, 60, NO]],
-    ['apart:Delhi:Bengaluru', [25, 30, 25], [25, 55, 50]],
-  ] as const;
+describe(
+  'comparing consistency levels for three cities with round trips of 30, 25 and 40 ms',
+  { timeout: LONG },
+  () => {
+    const NO = Infinity;
+    /**
+     * Each row holds a failure, the expected latency in ms of one quorum round trip from each of the three cities, and
+     * each city's expected latency under Raft with the leader in Mumbai.
+     */
+    const CALCULATED = [
+      ['none', [25, 30, 25], [25, 55, 50]],
+      ['off:Mumbai', [NO, 40, 40], null],
+      ['off:Delhi', [25, NO, 25], [25, NO, 50]],
+      ['off:Bengaluru', [30, 30, NO], [30, 60, NO]],
+      ['apart:Mumbai:Delhi', [25, 40, 25], [25, NO, 50]],
+      ['apart:Mumbai:Bengaluru', [30, 30, 40], [30, 60, NO]],
+      ['apart:Delhi:Bengaluru', [25, 30, 25], [25, 55, 50]],
+    ] as const;
 
-  test.each(CALCULATED)(
-    'each consistency level’s latency is within 1.5 ms of the calculated value under the failure %s @prove',
-    (failure, round, led) => {
-      const times = (rounds: number) => round.map((ms) => rounds * ms);
-      const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
-      const raft = led ?? (isFromDelhi ? [NO, 40, 80] : [NO, 80, 40]);
-      const expected = {
-        RAFT: [raft, raft],
-        SERIAL: [times(3), times(4)],
-        QUORUM: [times(1), times(2)],
-        LOCAL_QUORUM: [
-          [0, 0, 0],
-          [0, 0, 0],
-        ],
-      };
-      for (const [level, [read, write]] of Object.entries(expected)) {
-        for (const [i, { availability, readMs, writeMs }] of cell(
-          level as DecisionLevel,
-          failure,
-        ).sites.entries()) {
-          if (write![i] === NO) expect([availability, writeMs.p50], level).toEqual([0, NO]);
-          else {
-            expect(Math.abs(readMs.p50! - read![i]!), level).toBeLessThanOrEqual(1.5);
-            expect(Math.abs(writeMs.p50! - write![i]!), level).toBeLessThanOrEqual(1.5);
+    test.each(CALCULATED)(
+      'each consistency level’s latency is within 1.5 ms of the calculated value under the failure %s @prove',
+      (failure, round, led) => {
+        const times = (rounds: number) => round.map((ms) => rounds * ms);
+        const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
+        const raft = led ?? (isFromDelhi ? [NO, 40, 80] : [NO, 80, 40]);
+        const expected = {
+          RAFT: [raft, raft],
+          SERIAL: [times(3), times(4)],
+          QUORUM: [times(1), times(2)],
+          LOCAL_QUORUM: [
+            [0, 0, 0],
+            [0, 0, 0],
+          ],
+        };
+        for (const [level, [read, write]] of Object.entries(expected)) {
+          for (const [i, { availability, readMs, writeMs }] of cell(
+            level as DecisionLevel,
+            failure,
+          ).sites.entries()) {
+            if (write![i] === NO) expect([availability, writeMs.p50], level).toEqual([0, NO]);
+            else {
+              expect(Math.abs(readMs.p50! - read![i]!), level).toBeLessThanOrEqual(1.5);
+              expect(Math.abs(writeMs.p50! - write![i]!), level).toBeLessThanOrEqual(1.5);
+            }
           }
         }
-      }
-    },
-  );
+      },
+    );
 
-  test('for monetary data, levels that lose writes are ruled out, and latency decides between the rest', () => {
-    const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
-    expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
-    expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
-  });
+    test('for monetary data, levels that lose writes are ruled out, and latency decides between the rest', () => {
+      const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
+      expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
+      expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
+    });
 
-  test('the recommended level changes when the hours of failure cross the reported threshold', () => {
-    const { rival } = engine.recommend(plan, grid());
-    const chosenAt = (hours: number) => {
-      const decision = decisionWith({ hours: { ...DEFAULT_DECISION.hours, [rival!.kind]: hours } });
-      return engine.recommend({ ...plan, decision }, grid()).chosen?.level;
-    };
-    const step = rival!.more ? 0.001 : -0.001;
-    expect([chosenAt(rival!.hours - step), chosenAt(rival!.hours + step)]).toEqual([
-      'RAFT',
-      'SERIAL',
-    ]);
-  });
-
-  test('a consistency level without the required guarantee is ruled out even if no simulated run violated it', () => {
-    const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
-    const rows = plan.rows.slice(2).toReversed();
-    const { standings, chosen, nearest } = engine.recommend({ ...plan, rows }, [grid()[3]!, clean]);
-    expect(standings.map(({ struck }) => struck)).toEqual(['breaks', 'not-guaranteed']);
-    expect([chosen, ...nearest.map(({ level }) => level)]).toEqual([
-      null,
-      'QUORUM',
-      'LOCAL_QUORUM',
-    ]);
-  });
-
-  test('refusing Delhi’s 10 payments a second for an hour costs ₹36,000', () => {
-    expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
-  });
-
-  test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
-    const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-    // Give LOCAL_QUORUM (row 3) a lost write even without faults, or it would always be the cheaper level.
-    const [calm, ...others] = grid()[3]!;
-    const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
-    const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
-    const costs = (off: number) => {
-      const decision = decisionWith({ prices, hours: { ...DEFAULT_DECISION.hours, off } });
-      return engine.yearCostsOf({ ...plan, decision }, cells, 'RAFT');
-    };
-    const { hours, more } = costs(3)[3]!.breakEven!;
-    expect(more).toBe(true);
-    expect(costs(hours)[3]!.total).toBeCloseTo(costs(hours)[0]!.total, 3);
-    expect(costs(hours + 1)[3]!.total).toBeLessThan(costs(hours + 1)[0]!.total);
-  });
-
-  test.each([
-    ['QUORUM', 'storm'],
-    ['LOCAL_QUORUM', 'off:Delhi'],
-  ] as const)(
-    'the grid cell for %s with the failure %s has the same anomaly counts as a standalone run @prove',
-    (level, failure) => {
-      const { run, failures } = plan.rows.find((row) => row.level === level)!;
-      const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
-      const simulation = createSimulation({ ...run, interventions });
-      simulation.runUntil(GRID_RUN_END);
-      const value = (measure: 'lostWrites' | 'staleReads') =>
-        engine.evaluate({ measure, ...FAILURE_SPAN }, simulation).value;
-      const forks = simulation.measures().violations.filter(({ kind, blame }) => {
-        const { invokedAt } = simulation.operation(blame)!;
-        return kind === 'fork' && invokedAt >= FAILURE_SPAN.from && invokedAt < FAILURE_SPAN.to;
-      });
-      const { lostWrites, staleReads, doubledWrites } = cell(level, failure);
-      expect(lostWrites).toBeGreaterThan(0);
-      expect([lostWrites, staleReads, doubledWrites]).toEqual([
-        value('lostWrites'),
-        value('staleReads'),
-        forks.length,
+    test('the recommended consistency level changes exactly when the assumed hours of outage pass the reported break-even point', () => {
+      const { rival } = engine.recommend(plan, grid());
+      const chosenAt = (hours: number) => {
+        const decision = decisionWith({
+          hours: { ...DEFAULT_DECISION.hours, [rival!.kind]: hours },
+        });
+        return engine.recommend({ ...plan, decision }, grid()).chosen?.level;
+      };
+      const step = rival!.more ? 0.001 : -0.001;
+      expect([chosenAt(rival!.hours - step), chosenAt(rival!.hours + step)]).toEqual([
+        'RAFT',
+        'SERIAL',
       ]);
-    },
-  );
-});
+    });
+
+    test('a consistency level without the required guarantee is ruled out even if no simulated run violated it', () => {
+      const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
+      const rows = plan.rows.slice(2).toReversed();
+      const { standings, chosen, nearest } = engine.recommend({ ...plan, rows }, [
+        grid()[3]!,
+        clean,
+      ]);
+      expect(standings.map(({ struck }) => struck)).toEqual(['breaks', 'not-guaranteed']);
+      expect([chosen, ...nearest.map(({ level }) => level)]).toEqual([
+        null,
+        'QUORUM',
+        'LOCAL_QUORUM',
+      ]);
+    });
+
+    test('refusing Delhi’s 10 payments a second for an hour costs ₹36,000', () => {
+      expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
+    });
+
+    test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
+      const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
+      // Add a lost write to the fault-free result of LOCAL_QUORUM (row 3). Without that cost it would always be cheaper
+      // than Raft, and there would be no break-even point.
+      const [calm, ...others] = grid()[3]!;
+      const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
+      const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
+      const costs = (off: number) => {
+        const decision = decisionWith({ prices, hours: { ...DEFAULT_DECISION.hours, off } });
+        return engine.yearCostsOf({ ...plan, decision }, cells, 'RAFT');
+      };
+      const { hours, more } = costs(3)[3]!.breakEven!;
+      expect(more).toBe(true);
+      expect(costs(hours)[3]!.total).toBeCloseTo(costs(hours)[0]!.total, 3);
+      expect(costs(hours + 1)[3]!.total).toBeLessThan(costs(hours + 1)[0]!.total);
+    });
+
+    test.each([
+      ['QUORUM', 'storm'],
+      ['LOCAL_QUORUM', 'off:Delhi'],
+    ] as const)(
+      'the grid cell for %s with the failure %s has the same anomaly counts as a standalone run @prove',
+      (level, failure) => {
+        const { run, failures } = plan.rows.find((row) => row.level === level)!;
+        const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
+        const simulation = createSimulation({ ...run, interventions });
+        simulation.runUntil(GRID_RUN_END);
+        const value = (measure: 'lostWrites' | 'staleReads') =>
+          engine.evaluate({ measure, ...FAILURE_SPAN }, simulation).value;
+        const forks = simulation.measures().violations.filter(({ kind, blame }) => {
+          const { invokedAt } = simulation.operation(blame)!;
+          return kind === 'fork' && invokedAt >= FAILURE_SPAN.from && invokedAt < FAILURE_SPAN.to;
+        });
+        const { lostWrites, staleReads, doubledWrites } = cell(level, failure);
+        expect(lostWrites).toBeGreaterThan(0);
+        expect([lostWrites, staleReads, doubledWrites]).toEqual([
+          value('lostWrites'),
+          value('staleReads'),
+          forks.length,
+        ]);
+      },
+    );
+  },
+);
 
 test('a run forked from a shared prefix has the same trace hash as one simulated from the start @prove', () => {
   const { run, failures } = plan.rows[0]!;
@@ -248,7 +261,10 @@ test.each([
   },
 );
 
-/** Expected peak writes per second: 1000 messages/s divided by the busiest host's messages per write. */
+/**
+ * Expected peak writes per second, by consistency level. A host handles 1000 messages/s, so the peak is 1000 divided by
+ * the busiest host's messages per write: 9, 29/9 and 19/9.
+ */
 const CEILINGS = [
   ['RAFT', 1000 / 9],
   ['QUORUM', 9000 / 29],

@@ -42,7 +42,7 @@ const linkOf = (run: Run): string => valueOf(encodeLink({ run, playhead: 0 }));
 const writes = (at: number, city: string, amount: number): TimelineEntry =>
   update(ms(at), `main-${city}`, 'state', { kind: 'set', amount });
 
-describe('a timeline entry with an id', () => {
+describe('a scripted event in a scenario’s timeline that has an id', () => {
   const toCp = { kind: 'switch', at: ms(2000), service: 'main', mode: 'cp' } as const;
   const having = (...entries: TimelineEntry[]): Scenario => ({
     ...board,
@@ -71,7 +71,7 @@ describe('a timeline entry with an id', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('voids a strategy’s guarantee if the strategy disables the entry and a setting re-enables it', () => {
+  test('cancels a strategy’s guaranteed invariant if the strategy turns the entry off and the run turns it back on', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -86,12 +86,15 @@ describe('a timeline entry with an id', () => {
       'unknown-reference',
       'timeline.0.service',
     ],
-  ])('rejects the settings %j', (settings, kind, path) => {
-    expect(problemOf(scripted, settings)).toMatchObject({ kind, path });
-  });
+  ])(
+    'validation rejects the overrides %j and reports the kind and path of the problem',
+    (settings, kind, path) => {
+      expect(problemOf(scripted, settings)).toMatchObject({ kind, path });
+    },
+  );
 });
 
-describe('a list as a setting value', () => {
+describe('a setting whose value is a list', () => {
   const MEMBERS = 'services.main.raft.members';
   const voting = (value: string[]): Scenario => ({
     ...board,
@@ -121,13 +124,13 @@ describe('a list as a setting value', () => {
     ]);
   });
 
-  test('is not mutated when a setting overrides one of its items', () => {
+  test('the original scenario’s list is not mutated when a setting overrides one of the list’s items', () => {
     const scenario = voting(['a']);
     expect(problemOf(scenario, { strategy: 'few', [`${MEMBERS}.0`]: 'b' })).toBeNull();
     expect(scenario).toEqual(voting(['a']));
   });
 
-  test('has its host names validated, normalised and renamed like any others', () => {
+  test('has the host names in it validated, normalised and renamed, like host names elsewhere in a scenario', () => {
     expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
       path: `${MEMBERS}.1`,
     });
@@ -164,7 +167,7 @@ describe('the merge rule `join: greatest`', () => {
     expect(report.invariants[0]!.breaches).toBe(0);
   });
 
-  test.each(['cp', 'ap', 'tunable'])('never lets a write lower the value under %s', (mode) => {
+  test.each(['cp', 'ap', 'tunable'])('never lets a write lower the value, in mode %s', (mode) => {
     const scenario = { ...board, timeline: [writes(2000, 'b', 3), writes(3000, 'a', 2)] };
     const { simulation } = played(scenario, { ...GREATEST, 'services.main.mode': mode });
     expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
@@ -178,7 +181,7 @@ describe('the merge rule `join: greatest`', () => {
   });
 });
 
-describe('a workload with writesTime', () => {
+describe('a workload whose writes store their send time (`writesTime`)', () => {
   const WORKLOAD = 'clients.0.workload';
   const times = { gapMin: ms(300), gapMax: ms(700), start: 0, end: ms(5000) };
   const writing = {
@@ -195,7 +198,7 @@ describe('a workload with writesTime', () => {
   };
 
   test.each(['last-writer', 'greatest'])(
-    'leaves the time of its last write, in ms, on every replica under %s',
+    'stores each write’s time as its value, so all replicas end with the last write’s time in ms (merge rule: %s)',
     (join) => {
       const { simulation } = played(rider, { [`${KEYS}.join`]: join });
       const last = Math.floor(simulation.history.at(-1)!.invokedAt / 1000);
@@ -208,7 +211,10 @@ describe('a workload with writesTime', () => {
     ['blind', { [`${WORKLOAD}.blind`]: false }],
     ['payMax', { [`${WORKLOAD}.payMax`]: 5 }],
     ['blind', { [`${WORKLOAD}.removeShare`]: 0.5, [`${KEYS}.join`]: 'greatest' }],
-  ])('is rejected at the field %s with the settings %j', (field, settings) => {
-    expect(problemOf(rider, settings)).toMatchObject({ path: `${WORKLOAD}.${field}` });
-  });
+  ])(
+    'is rejected with an error in its field `%s` when combined with the settings %j',
+    (field, settings) => {
+      expect(problemOf(rider, settings)).toMatchObject({ path: `${WORKLOAD}.${field}` });
+    },
+  );
 });

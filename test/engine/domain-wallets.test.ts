@@ -7,12 +7,15 @@ import type { Operation, Simulation } from '../../src/engine/index.ts';
 import { ISLAND, ms, pay, simulated } from '../engine/runs.ts';
 import { litmus } from '../property/litmus.ts';
 
-describe('a wallet of Rs 100', () => {
+describe('domain invariant checks on a wallet that starts with Rs 100', () => {
   type Step =
     | readonly [id: number, 'pay' | 'add', amount: number]
     | readonly [id: number, 'write' | 'read' | 'ok' | 'failed'];
 
-  /** Checks a history in which every operation reads the initial balance. */
+  /**
+   * Builds a history out of `steps` and checks the wallet invariants on it. Every operation in that history sees the
+   * initial balance of 100, so none sees the effect of another.
+   */
   function judgedAfter(...steps: readonly Step[]) {
     const history = new History();
     for (const [id, kind, amount = 0] of steps) {
@@ -32,7 +35,7 @@ describe('a wallet of Rs 100', () => {
     return judgeDomain(history.records, () => 100);
   }
 
-  test('a double booking is reported at the payment that completes second', () => {
+  test('when two payments start from the same version, the one that completes second is reported as the double booking', () => {
     const { doubleBooking } = judgedAfter([1, 'pay', 5], [2, 'pay', 5], [2, 'ok'], [1, 'ok']);
     expect(doubleBooking).toMatchObject({
       checked: 2,
@@ -93,7 +96,7 @@ describe('wallet invariants in a simulated run', () => {
       ms(8000),
     );
 
-  test('AP: payments on both sides of a partition double-book and oversell', () => {
+  test('under AP, payments on both sides of a partition update the same version (double booking) and exceed the balance', () => {
     const { doubleBooking, overselling, negative } = domainOfRun(paid('ap', 400, 300));
     expect(doubleBooking!.first).toMatchObject({ at: 1, blame: [0], of: 'wallet' });
     expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 700, expected: 600 });
@@ -101,7 +104,7 @@ describe('wallet invariants in a simulated run', () => {
     expect(negative!.verdict).toBe('ok');
   });
 
-  test('AP: payments within the balance double-book but do not oversell', () => {
+  test('under AP, payments within the balance still update the same version (double booking), but do not overspend', () => {
     const { doubleBooking, overselling } = domainOfRun(paid('ap', 100, 200));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['violated', 'ok']);
   });

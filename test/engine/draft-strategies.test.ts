@@ -18,7 +18,10 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/** A scenario whose strategies (named sets of settings) use ids in every possible position. */
+/**
+ * A scenario whose strategies (named sets of settings) refer to ids of clients, hosts, sites and so on, in every place
+ * where a setting can hold an id.
+ */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -75,7 +78,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  '%s: renaming an id gives the same result before or after applying a strategy @prove',
+  '%s: renaming an id and applying a strategy (a named group of settings) give the same result in either order @prove',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))
@@ -84,7 +87,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a key configured by prefix keeps its strategy settings when renamed to a name outside that prefix', () => {
+test('a key whose strategy settings apply by name prefix keeps them when it is renamed to a name without that prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {
@@ -106,7 +109,7 @@ test('a key configured by prefix keeps its strategy settings when renamed to a n
   });
 });
 
-test('removing an item drops its strategy settings, and any strategy left empty', () => {
+test('removing a key, service or client drops the strategy settings that name it, and any strategy left empty', () => {
   const left: [Scenario, string[]][] = [
     [withoutWallet(NAMED, 'shared', 'list'), ['later-wins', 'shared-out', 'elsewhere', 'shops']],
     [withoutService(NAMED, 'shared'), ['later-wins', 'shared-out', 'elsewhere', 'shops']],
@@ -126,7 +129,7 @@ test('removing an item drops its strategy settings, and any strategy left empty'
   expect(bare.invariants?.flatMap(({ promisedIn }) => promisedIn)).not.toContain('say-how-old');
 });
 
-test('strategy paths with list indexes follow their item when the list changes', () => {
+test('a strategy’s setting path such as `clients.2.deadline` is renumbered when its item moves in the list', () => {
   const { timeline } = played;
   const client = merging.clients.findIndex(({ id }) => id === 'kabir');
   const act = timeline.findIndex(({ kind }) => kind === 'heal');

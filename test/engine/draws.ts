@@ -3,7 +3,10 @@ import type { Run } from '../../src/engine/index.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { simulated } from './runs.ts';
 
-/** Returns a run's random draws by name, and its requests. Draws with the same name must be equal. */
+/**
+ * Simulates a run and returns its random draws, keyed by purpose and key, and its client requests. Asserts that a
+ * repeated draw with the same purpose and key gives the same value.
+ */
 export function drawsAndRequests(run: Run, until: number) {
   const drawn = new Map<string, number>();
   const recorder = ({ purpose, key, value }: RecordedDraw): void => {

@@ -25,13 +25,13 @@ test('the exported `decide` function deducts a payment from the balance, and dec
   expect(engine.decide({ kind: 'add', amount: -5 }, null)).toBe(-5);
 });
 
-test('isUnfinishedScenario accepts wrong values, but not a wrong shape', () => {
+test('`isUnfinishedScenario` accepts a scenario with out-of-range values, but not one with a field of the wrong type', () => {
   expect(engine.isUnfinishedScenario({ ...engine.mumbai, duration: -1 })).toBe(true);
   expect(engine.isUnfinishedScenario({ ...engine.mumbai, duration: Number.NaN })).toBe(true);
   expect(engine.isUnfinishedScenario({ ...engine.mumbai, sites: 'none' })).toBe(false);
 });
 
-test('isWhole, which reports a fault-free system, is false while a host is down', () => {
+test('`isWhole` is true for a system without faults, and false while a host is down', () => {
   const interventions = [{ kind: 'crash', at: ms(100), host: 'worli' } as const];
   const simulation = engine.createSimulation(runOf({ interventions }));
   expect(engine.isWhole(simulation)).toBe(true);

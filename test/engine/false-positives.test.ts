@@ -55,7 +55,8 @@ test('in random bug-free runs, a violation is attributed only to faults that rea
     const main = scenario.services['main']!;
     const duration = ms(5000 + ((seed * 7919) % 50_000));
     const timeline = scenario.timeline.filter(({ at }) => at < duration);
-    // Some replicas are non-voting, and some runs have a single replica per key.
+    // Vary the configuration by seed: make some Raft replicas non-voting, and on odd seeds store each Dynamo key on a
+    // single replica.
     const members = main.hosts.filter((_, i) => (i + seed) % 3 > 0);
     const raft = { ...main.raft, ...(members.length > 0 && { members }) };
     const dynamo = seed % 2 === 0 ? main.dynamo : { ...main.dynamo, n: 1 };

@@ -40,7 +40,7 @@ function causeOf(simulation: Simulation): unknown {
   return violations[0]!.cause;
 }
 
-test('block: a stale read’s cause names the pair of hosts between which the write was dropped', () => {
+test('when a blocked pair of hosts makes a read stale, the cause names the two hosts between which the write was dropped', () => {
   const simulation = play(3000, [
     pairs('block', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -52,7 +52,7 @@ test('block: a stale read’s cause names the pair of hosts between which the wr
   expect(died.every(({ from, to }) => from === NARIMAN && to === ANDHERI)).toBe(true);
 });
 
-test('block: a stale read is attributed to the block even if no write was sent to the isolated host', () => {
+test('a stale read on a host isolated by message blocks is attributed to them, even if no write was sent to that host', () => {
   const simulation = play(3500, [
     pairs('block', 1000, ...allOf('andheri')),
     pay(2500, 'asha'),
@@ -66,7 +66,7 @@ test('block: a stale read is attributed to the block even if no write was sent t
   });
 });
 
-test('hold: a stale read is attributed to the held message', () => {
+test('a stale read caused by holding back a message is attributed to that held message', () => {
   const acts = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -77,13 +77,14 @@ test('hold: a stale read is attributed to the held message', () => {
   const simulation = play(3500, acts);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
-  // `lag` spans from the write's arrival (by 2,050 ms) to the stale reply (about 2,302 ms).
+  // `lag` is the time from the write reaching the first replica (by 2,050 ms) to the stale reply (at about 2,302 ms),
+  // so a little over 250 ms.
   expect(cause.lag).toBeGreaterThan(240 * MS);
   expect(cause.lag).toBeLessThan(300 * MS);
   expect(simulation.history.at(-1)!.seen?.data).toBe(500);
 });
 
-test('pause: a read queued ahead of a write is stale, and is attributed to the pause', () => {
+test('a read that reaches a paused replica before a write does is stale, and the cause is reported as the pause', () => {
   const simulation = play(3500, [
     { kind: 'pause', at: 1995 * MS, host: 'andheri' },
     pay(2000, 'asha'),
@@ -125,7 +126,8 @@ test('a request to a paused replica counts toward neither total nor sticky avail
     { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
   ]);
   const one = { answered: 1, closed: 1 };
-  // The replica resumed and answered, but was paused at send time, so sticky availability omits the request.
+  // The replica answered after it resumed, so the request counts toward total availability. Sticky availability still
+  // omits it, because the replica was paused when it was sent.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 

@@ -42,7 +42,7 @@ function ended(simulation: Simulation, at: number): string {
   return simulation.traceHash();
 }
 
-describe.each(MODES)('interventions under %s', (mode) => {
+describe.each(MODES)('interventions, such as faults, in mode %s', (mode) => {
   test('applying interventions live gives the same run as scripting them in advance', () => {
     const scripted = createSimulation(run(mode));
     const live = createSimulation(run(mode, []));

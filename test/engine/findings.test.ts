@@ -22,7 +22,7 @@ const bankToSwitch = (kind: 'block' | 'unblock', at: number, bank: string): Inte
   ),
 });
 
-describe('money conservation', () => {
+describe('the invariant that payments neither create nor destroy money', () => {
   const lostAnswer = [bankToSwitch('block', 2000, 'delhi'), sends(3000, DIVYA, KABIR, 450)];
 
   test('money created from nothing violates the invariant, even if a bank is down at the end', () => {
@@ -48,10 +48,11 @@ describe('money conservation', () => {
     expect(report.invariants.map(({ breaches }) => breaches)).toEqual([0, 0]);
   });
 
-  test('a debit for a payment that has already failed counts as lost money, not as in transit', () => {
+  test('money that is debited after its payment has already failed counts as lost, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // Find the coordinator's leader, whose debit will be delayed until its successor has reversed the payment.
+    // Find the Raft leader of the service that coordinates the payment. The test delays this leader's debit request
+    // until the next leader has already reversed the payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
       ({ slot, service }) => service === 0 && leader.facts(slot)!.role === 'leader',
@@ -125,7 +126,7 @@ describe('money conservation', () => {
   );
 });
 
-describe('guaranteed invariants', () => {
+describe('which invariants a run report marks as guaranteed', () => {
   const scenario: Scenario = triangle(
     { switchable: true, keys: { stock: { kind: 'ledger', join: 'merge' } } },
     {
@@ -169,7 +170,7 @@ describe('guaranteed invariants', () => {
       [...ALWAYS, 'not-below-zero', 'no-double-spend'],
     ],
     ['with the mode of its strategy overridden', { ...under('vote'), mode: 'ap' }, [], ALWAYS],
-  ])('lists the invariants that are guaranteed %s', (_, run, acts, expected) => {
+  ])('the run report marks the expected invariants as guaranteed %s', (_, run, acts, expected) => {
     const { invariants } = reported(scenario, acts, run).report;
     expect(invariants.filter(({ promised }) => promised).map(({ name }) => name)).toEqual(expected);
   });

@@ -38,7 +38,7 @@ test('a saga stage with a delay stays in progress for that time, then makes its 
   expect(Math.floor((cook!.askedAt - charge!.answer!.at) / ms(100))).toBe(50);
 });
 
-test('a saga call lost in the network is applied only if retries are enabled', () => {
+test('a saga’s call that is lost in the network eventually takes effect if retries are enabled, and never does otherwise', () => {
   const unfed = { applied: ['charge'], notApplied: ['cook'] };
   const once = simulated(order('meera', 'dual-write', ...off('kitchen')));
   expect(count(once, unfed)).toBe(1);
@@ -47,7 +47,7 @@ test('a saga call lost in the network is applied only if retries are enabled', (
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a compensated saga call counts as not applied, and a call to a crashed service as undetermined', () => {
+test('a saga call that was compensated counts as not applied; a call to a crashed service is neither applied nor not applied', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);
@@ -76,7 +76,7 @@ test.each([
   },
 );
 
-test('the money conservation check ignores accounts that count items, and detects a lost refund', () => {
+test('the money conservation check ignores accounts that hold items rather than money, and detects a lost refund', () => {
   const breaches = (run: Run) =>
     simulateRun(run, null).report.invariants.find(({ name }) => name === 'money-conserved')!
       .breaches;

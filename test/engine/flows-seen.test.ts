@@ -16,7 +16,8 @@ test('in a retry storm, the displayed payment counts match the engine’s own ta
   expect(seen.inFlight).toBe(money!.onTheWay);
   expect(seen.unfinished.slice(0, 3)).toEqual(signs.slice(0, 3));
   expect(seen.checks.length).toBeGreaterThan(10 * seen.requests.length);
-  // Each pending payment has its status polled twice a second.
+  // `seen.checks` lists the status polls of the last second. Each pending payment is polled twice a second, hence the
+  // factor of 2.
   expect(seen.checks.length).toBeLessThanOrEqual(2 * tally.werePending);
   expect(seen.links.find(({ callee }) => callee === 'bank-bengaluru')!.overdue).toBeGreaterThan(
     100,

@@ -108,7 +108,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     });
   });
 
-  test('a dual write acknowledges payments but loses money', () => {
+  test('a dual write, which gives up on the credit after a timeout, acknowledges every payment but loses money', () => {
     expect(played(shop(own(dualWrite), [...PAYMENTS, ...CUT]))).toMatchObject({
       answers: ['ok', 'ok', 'ok'],
       stages: ['paid', 'abandoned', 'abandoned'],
@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment beyond the limit on money at risk goes to the `onExceeded` stage', () => {
+  test('a payment that would exceed the limit on money at risk is sent to the stage named by `onExceeded`', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -151,7 +151,7 @@ test('the money invariant catches a saga that refunds after a timeout without ca
 });
 
 test.each(['payments', 'saga', 'two-phase'] as const)(
-  'the built-in %s transaction runs the same as a copy of its definition in the scenario',
+  'the built-in transaction type “%s” behaves the same as a copy of its definition written out in the scenario',
   (kind) => {
     const timeline = [...PAYMENTS, ...CUT];
     expect(played(shop(own(KINDS[kind].flow!), timeline)).hash).toBe(
@@ -215,7 +215,7 @@ describe('a checkout saga that reserves an item from a ledger, then charges for 
     });
   });
 
-  test('an undo cancels its withdrawal even if it arrives before that withdrawal', () => {
+  test('an undo cancels a withdrawal from the ledger even if the undo arrives first', () => {
     const { initial, change, join } = KINDS.ledger;
     const take = { kind: 'act', name: 'take', fields: { amount: 1 } } as const;
     const undone = change(
@@ -263,7 +263,7 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
       Object.fromEntries(Array.from({ length: 17 }, (_, i) => [`c${i}`, { act: 'take' }])),
       'too-large',
     ],
-  ])('%s = %j: %s', (path, value, kind, at = path) => {
+  ])('setting %s to %j gives the error %s', (path, value, kind, at = path) => {
     expect(problemOf(path, value)).toMatchObject({ kind, path: `${FLOW}.${at}` });
   });
 

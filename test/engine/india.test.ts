@@ -78,7 +78,7 @@ describe('with only the Mumbai-Delhi link cut', () => {
   });
 });
 
-describe('with Delhi partitioned', () => {
+describe('the India scenario with Delhi cut off by a partition', () => {
   const settled = ({ history }: Simulation): readonly OperationRecord[] =>
     history.filter(({ invokedAt, finishedAt }) => invokedAt > 11 * SECOND && finishedAt > 0);
 

@@ -40,7 +40,7 @@ test('a single payment above the partition spending limit fails even when there 
 });
 
 test.each(['wallet', 'ledger'] as const)(
-  'a plain %s declines a payment above its balance, but lets a negative `add` take it below zero',
+  'in CP mode, a %s declines a payment above its balance, but lets a negative `add` take it below zero',
   (kind) => {
     const { simulation, answers } = reported(triangle({ mode: 'cp', keys: { stock: { kind } } }), [
       pays(2000, 'east', 901),
@@ -53,7 +53,7 @@ test.each(['wallet', 'ledger'] as const)(
 );
 
 describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares' }])(
-  'stock split into per-replica shares, as $kind',
+  'a total split into per-replica spending shares, with the data type $kind',
   (keys) => {
     test('a payment above the local share fails, and one above the total is declined', () => {
       const { answers } = reported(merged(keys), [pays(100, 'east', 301), pays(200, 'east', 901)]);
@@ -61,7 +61,7 @@ describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares'
     });
 
     test.each(['ap', 'cp'] as const)(
-      'negative adds cannot take the total below zero under %s',
+      'in mode %s, adding negative amounts cannot take the total stock below zero',
       (mode) => {
         const scenario = merged(keys);
         scenario.services['main']!.mode = mode;
@@ -120,7 +120,7 @@ test.each<[keyof typeof KINDS, number, (n: number) => Change]>([
   ['two-phase', 1000, () => PAY_TO],
   ['set', 500, (n) => act('add', { item: `item ${n}` })],
   ['text', 500, () => act('write', { text: 'a' })],
-])('a %s accepts %i entries, then reports its size limit', (name, limit, changeOf) => {
+])('the data type %s accepts %i entries, then reports its size limit', (name, limit, changeOf) => {
   const kind: Kind = KINDS[name];
   let content = kind.initial(name === 'ledger' ? 5000 : 0);
   for (let id = 1; id <= limit; id++)

@@ -46,7 +46,7 @@ function holds(run: Run, until?: number): number {
   return ordered;
 }
 
-describe('the displayed linearization', () => {
+describe('the linearization order that is shown to the user', () => {
   it.each(process.env['PROVE'] ? [1, 2, 3, 4, 5, 6] : [1, 2])(
     'is valid for a run with background traffic and a partition, seed %i @prove',
     (seed) => {

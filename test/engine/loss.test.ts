@@ -41,25 +41,28 @@ function measured(mode: Mode, loss: number, transport: 'tcp' | 'datagram' = 'tcp
 
 const answered = ({ byPlace }: Measures): number => overall(byPlace)!;
 
-describe.each(['cp', 'tunable'] as const)('2 % loss under %s', (mode) => {
-  const [calm, lossy, gone] = [
-    measured(mode, 0),
-    measured(mode, 0.02),
-    measured(mode, 0.02, 'datagram'),
-  ];
+describe.each(['cp', 'tunable'] as const)(
+  'a network that loses 2 % of messages, under %s',
+  (mode) => {
+    const [calm, lossy, gone] = [
+      measured(mode, 0),
+      measured(mode, 0.02),
+      measured(mode, 0.02, 'datagram'),
+    ];
 
-  test('over TCP, barely affects availability and median latency, but raises p99', () => {
-    expect(answered(calm)).toBe(1);
-    expect(answered(lossy)).toBeGreaterThan(0.998);
-    expect(lossy.latency.write.p50).toBeLessThan(calm.latency.write.p50! + 5 * MS);
-    // Retransmissions raise the p99 latency by more than 20 ms.
-    expect(lossy.latency.write.p99).toBeGreaterThan(calm.latency.write.p99! + 20 * MS);
-  });
+    test('over TCP, barely affects availability and median latency, but raises p99', () => {
+      expect(answered(calm)).toBe(1);
+      expect(answered(lossy)).toBeGreaterThan(0.998);
+      expect(lossy.latency.write.p50).toBeLessThan(calm.latency.write.p50! + 5 * MS);
+      // Retransmissions raise the p99 latency by more than 20 ms.
+      expect(lossy.latency.write.p99).toBeGreaterThan(calm.latency.write.p99! + 20 * MS);
+    });
 
-  test('over datagrams, lowers availability below 99 percent', () => {
-    expect(answered(gone)).toBeLessThan(0.99);
-  });
-});
+    test('over datagrams, lowers availability below 99 percent', () => {
+      expect(answered(gone)).toBeLessThan(0.99);
+    });
+  },
+);
 
 test('stale reads caused by retransmission are attributed to lag', () => {
   const { violations, staleReads } = measured('ap', 0.1);

@@ -44,7 +44,7 @@ describe('majority availability under Raft counts only voters', () => {
   });
 
   test.each(['joint', 'single-server'] as const)(
-    '%s: counts the voters set by a membership change during the run',
+    'uses the new voters after a membership change during the run (%s change)',
     (way) => {
       const hosts = [...SOUTH, 'vashi'];
       const named: Intervention = { kind: 'members', at: ms(1000), service: 'main', hosts };
@@ -71,7 +71,7 @@ describe('majority availability under Dynamo counts only the key’s replicas', 
     { dynamo: { n: 3 } },
     { dynamo: { coordinator: 'outside' as const } },
     { dynamo: { n: 1 } },
-  ])('with %o', ({ dynamo }) => {
+  ])('with the settings %o', ({ dynamo }) => {
     const levels = { mode: 'tunable', read: 'QUORUM', write: 'QUORUM', dynamo } as const;
     const { formal, south, north, simulation } = cutOff(levels);
     const [keepers] = simulation.deciders('main', 'wallet', []);

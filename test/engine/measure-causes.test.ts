@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-/** The first message of a test, from replica 0 to replica 1. */
+/**
+ * The fields by which a violation's cause names the first replication message of a test: message id 1, sent from
+ * replica 0 to replica 1.
+ */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
 
 function onlyViolation(harness: MeasureHarness): FoundViolation {
@@ -129,7 +132,7 @@ test('attributes a stale read to a lost hint only if the hint was for the servin
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('if several replicas served a stale read, the cause names the one that the write was due to reach first', () => {
+test('if several replicas answered a stale read, the reported cause is at the replica that the write should have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

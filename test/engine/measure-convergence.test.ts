@@ -10,14 +10,15 @@ test('replicas have converged once all hold the newest version that existed at t
   harness.hold(1, north, 0);
   expect(harness.measures().convergedAt).toBeNull();
   harness.heal(0);
-  // Delivering `north`, the newest version at the heal, completes convergence; later writes do not undo it.
+  // `north` was the newest version when the link healed, so delivering it makes the replicas count as converged. The
+  // later payment makes them differ again, but does not reset `convergedAt`.
   harness.deliver(harness.send(north, 1, 0));
   harness.pay(2);
   expect(harness.measures().convergedAt).toBe(harness.now - 1);
   expect(harness.measures().agree).toBe(false);
 });
 
-test('a newer write counts toward convergence in place of the version that it supersedes', () => {
+test('a replica counts as converged if it holds a newer write instead of the version that it was missing', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   harness.pay(0);
@@ -25,7 +26,8 @@ test('a newer write counts toward convergence in place of the version that it su
   const newer = harness.pay(1);
   expect(harness.measures().convergedAt).toBeNull();
   harness.deliver(harness.send(newer, 1, 2));
-  // Replica 0 still holds the version from before the heal, which is enough for convergence.
+  // Replicas converge once each has the version that was newest at the heal, or a later one. Replica 0 has that
+  // version, and the others now have `newer`.
   expect(harness.measures().convergedAt).toBe(harness.now);
 });
 

@@ -21,12 +21,14 @@ test.each(['ledger', 'counter'] as const)(
       isolation('block', 1150, 'north'),
       { kind: 'restart', at: ms(1200), host: 'north' },
       pays(2000, 'north', 7),
-      // Unblock links one by one, so that north and east reach one version vector by different merges.
+      // Reconnect the replicas one pair at a time, so that `north` and `east` end up with the same version vector after
+      // merging in different orders.
       isolation('unblock', 3000, 'north', ['west']),
       isolation('unblock', 6500, 'east', ['north']),
       isolation('unblock', 9000, 'east', ['west']),
     ]);
-    // The Rs 100 payment was never acknowledged and never left its coordinator.
+    // The balance reflects the payments of Rs 20 and Rs 7. The Rs 100 payment is rightly missing: it was never
+    // acknowledged, and was lost in a crash before it left its coordinator.
     expect(held(simulation)).toEqual([873, 873, 873]);
   },
 );

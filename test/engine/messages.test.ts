@@ -59,82 +59,85 @@ const firstOperation = ({ hands: [first] }: Simulation) => first!;
 const balances = (simulation: Simulation): number[] =>
   simulation.replicas.map(({ slot }) => simulation.held(slot, 'wallet')!.data!);
 
-describe.each<Mode>(['cp', 'ap'])('message interventions under %s', (mode) => {
-  const begun = (): Simulation => simulated({ mode, interventions: [PAYMENT] }, PAID_AT);
+describe.each<Mode>(['cp', 'ap'])(
+  'interventions on a single in-flight message (such as dropping it) in %s mode',
+  (mode) => {
+    const begun = (): Simulation => simulated({ mode, interventions: [PAYMENT] }, PAID_AT);
 
-  test('dropping the reply makes the payment time out, although it was applied', () => {
-    const simulation = begun();
-    const made = interveneOnMessage(simulation, 'drop', 'reply');
-    expect(made.message).toEqual(ANSWER);
-    simulation.runUntil(PAID_AT + 3 * SECOND);
-    expect(firstOperation(simulation)).toMatchObject(TIMED_OUT);
-    expect(new Set(balances(simulation))).toEqual(new Set([500]));
-  });
+    test('dropping the reply makes the payment time out, although it was applied', () => {
+      const simulation = begun();
+      const made = interveneOnMessage(simulation, 'drop', 'reply');
+      expect(made.message).toEqual(ANSWER);
+      simulation.runUntil(PAID_AT + 3 * SECOND);
+      expect(firstOperation(simulation)).toMatchObject(TIMED_OUT);
+      expect(new Set(balances(simulation))).toEqual(new Set([500]));
+    });
 
-  test('a dropped request is not retried', () => {
-    const simulation = begun();
-    expect(interveneOnMessage(simulation, 'drop', 'request').message).toEqual(REQUEST);
-    simulation.runUntil(PAID_AT + 3 * SECOND);
-    expect(firstOperation(simulation)).toMatchObject(TIMED_OUT);
-    expect(new Set(balances(simulation))).toEqual(new Set([600]));
-  });
+    test('a dropped request is not retried', () => {
+      const simulation = begun();
+      expect(interveneOnMessage(simulation, 'drop', 'request').message).toEqual(REQUEST);
+      simulation.runUntil(PAID_AT + 3 * SECOND);
+      expect(firstOperation(simulation)).toMatchObject(TIMED_OUT);
+      expect(new Set(balances(simulation))).toEqual(new Set([600]));
+    });
 
-  test('a duplicated request is applied once', () => {
-    const simulation = begun();
-    interveneOnMessage(simulation, 'double', 'request');
-    simulation.runUntil(PAID_AT + 3 * SECOND);
-    expect(firstOperation(simulation).outcome).toBe('ok');
-    expect(new Set(balances(simulation))).toEqual(new Set([500]));
-    const came = simulation.messages;
-    const once = simulated({ mode, interventions: [PAYMENT] }, PAID_AT + 3 * SECOND);
-    expect(came.delivered).toBeGreaterThan(once.messages.delivered);
-  });
+    test('a duplicated request is applied once', () => {
+      const simulation = begun();
+      interveneOnMessage(simulation, 'double', 'request');
+      simulation.runUntil(PAID_AT + 3 * SECOND);
+      expect(firstOperation(simulation).outcome).toBe('ok');
+      expect(new Set(balances(simulation))).toEqual(new Set([500]));
+      const came = simulation.messages;
+      const once = simulated({ mode, interventions: [PAYMENT] }, PAID_AT + 3 * SECOND);
+      expect(came.delivered).toBeGreaterThan(once.messages.delivered);
+    });
 
-  test('a duplicated request is applied twice when deduplication is disabled by a bug', () => {
-    const bug = mode === 'cp' ? 'no-dedupe' : 'retry-without-dedupe';
-    const path = `services.main.${mode === 'cp' ? 'raft' : 'dynamo'}.bug`;
-    const run = runOf({ mode, interventions: [PAYMENT], settings: [{ path, value: bug }] });
-    const simulation = simulated(run, PAID_AT);
-    interveneOnMessage(simulation, 'double', 'request');
-    simulation.runUntil(PAID_AT + 3 * SECOND);
-    expect(balances(simulation)).toContain(400);
-  });
+    test('a duplicated request is applied twice when deduplication is disabled by a bug', () => {
+      const bug = mode === 'cp' ? 'no-dedupe' : 'retry-without-dedupe';
+      const path = `services.main.${mode === 'cp' ? 'raft' : 'dynamo'}.bug`;
+      const run = runOf({ mode, interventions: [PAYMENT], settings: [{ path, value: bug }] });
+      const simulation = simulated(run, PAID_AT);
+      interveneOnMessage(simulation, 'double', 'request');
+      simulation.runUntil(PAID_AT + 3 * SECOND);
+      expect(balances(simulation)).toContain(400);
+    });
 
-  test('a duplicated reply still completes the operation successfully', () => {
-    const simulation = begun();
-    interveneOnMessage(simulation, 'double', 'reply');
-    simulation.runUntil(PAID_AT + 3 * SECOND);
-    expect(firstOperation(simulation).outcome).toBe('ok');
-  });
+    test('a duplicated reply still completes the operation successfully', () => {
+      const simulation = begun();
+      interveneOnMessage(simulation, 'double', 'reply');
+      simulation.runUntil(PAID_AT + 3 * SECOND);
+      expect(firstOperation(simulation).outcome).toBe('ok');
+    });
 
-  test('a held reply is delivered only when it is released', () => {
-    const simulation = begun();
-    const { message } = interveneOnMessage(simulation, 'hold', 'reply');
-    simulation.runUntil(PAID_AT + 0.7 * SECOND);
-    expect(firstOperation(simulation).outcome).toBeNull();
-    expect(Object.values(simulation.faults.messages!.held)).toEqual([message]);
-    const again = act(simulation.now + 1, 'hold', message);
-    expect(simulation.intervene(again)).toEqual({ kind: 'changes-nothing' });
-    expect(simulation.intervene({ ...again, deed: 'release' })).toBeNull();
-    simulation.runUntil(again.at);
-    expect(firstOperation(simulation)).toMatchObject({ outcome: 'ok', finishedAt: again.at });
-    expect(simulation.faults.messages).toBeUndefined();
-  });
+    test('a held reply is delivered only when it is released', () => {
+      const simulation = begun();
+      const { message } = interveneOnMessage(simulation, 'hold', 'reply');
+      simulation.runUntil(PAID_AT + 0.7 * SECOND);
+      expect(firstOperation(simulation).outcome).toBeNull();
+      expect(Object.values(simulation.faults.messages!.held)).toEqual([message]);
+      const again = act(simulation.now + 1, 'hold', message);
+      expect(simulation.intervene(again)).toEqual({ kind: 'changes-nothing' });
+      expect(simulation.intervene({ ...again, deed: 'release' })).toBeNull();
+      simulation.runUntil(again.at);
+      expect(firstOperation(simulation)).toMatchObject({ outcome: 'ok', finishedAt: again.at });
+      expect(simulation.faults.messages).toBeUndefined();
+    });
 
-  test('a hold with a duration releases its message automatically', () => {
-    const simulation = begun();
-    const all = messagesInFlight(simulation);
-    const request = all.find(({ from }) => from === -1)!;
-    const hold = act(PAID_AT + 1, 'hold', nameOfMessage(simulation.scenario, request, all));
-    expect(simulation.intervene({ ...hold, duration: ms(300) })).toBeNull();
-    simulation.runUntil(hold.at + ms(300) - 1);
-    expect(balances(simulation)).not.toContain(500);
-    simulation.runUntil(PAID_AT + 0.9 * SECOND);
-    expect(firstOperation(simulation).outcome).toBe('ok');
-  });
-});
+    test('a hold with a duration releases its message automatically', () => {
+      const simulation = begun();
+      const all = messagesInFlight(simulation);
+      const request = all.find(({ from }) => from === -1)!;
+      const hold = act(PAID_AT + 1, 'hold', nameOfMessage(simulation.scenario, request, all));
+      expect(simulation.intervene({ ...hold, duration: ms(300) })).toBeNull();
+      simulation.runUntil(hold.at + ms(300) - 1);
+      expect(balances(simulation)).not.toContain(500);
+      simulation.runUntil(PAID_AT + 0.9 * SECOND);
+      expect(firstOperation(simulation).outcome).toBe('ok');
+    });
+  },
+);
 
-test('when the hold on a message that was later dropped expires, other held messages stay held', () => {
+test('if a held message is dropped, the later expiry of its hold does not release any other held message', () => {
   const copy: MessageAct['message'] = { class: 'copy', between: ['bkc', 'worli'], serves: ASHA };
   const interventions = [
     PAYMENT,
@@ -182,7 +185,7 @@ test('a message sent before a mode switch is discarded, and so is its duplicate'
   expect(new Set(ended.map(({ death }) => death?.why))).toEqual(new Set(['switch']));
 });
 
-describe('a message intervention replayed in the other mode', () => {
+describe('an intervention that drops one message, when replayed in the other consistency mode', () => {
   function again(mode: Mode, kind: string, ends?: string): Simulation {
     const simulation = simulated({ mode, interventions: [PAYMENT] }, PAID_AT);
     interveneOnMessage(simulation, 'drop', kind, ends);
@@ -190,21 +193,21 @@ describe('a message intervention replayed in the other mode', () => {
     return simulated(run, PAID_AT + 3 * SECOND);
   }
 
-  test('drops the same reply, although CP sends it later', () => {
+  test('drops the corresponding reply when recorded under AP and replayed under CP, where the reply is sent later', () => {
     const cautious = again('ap', 'reply');
     expect(firstOperation(cautious)).toMatchObject(TIMED_OUT);
     expect(new Set(balances(cautious))).toEqual(new Set([500]));
     expect(cautious.faults.messages).toBeUndefined();
   });
 
-  test('is recorded as having no effect if the message had already arrived', () => {
+  test('is recorded as having no effect if, in that mode, the targeted message has already arrived', () => {
     const quick = again('cp', 'reply');
     expect(firstOperation(quick).outcome).toBe('ok');
     const acts = quick.run.interventions.filter(({ kind }) => kind === 'message');
     expect(quick.faults.messages).toEqual({ held: {}, inVain: acts.map(({ at }) => at) });
   });
 
-  test('has no effect under AP if it targeted a forward to the leader, since AP has no leader', () => {
+  test('is ignored in AP mode if it dropped a request forwarded to the leader, because AP has no leader', () => {
     const quick = again('cp', 'forward');
     expect(firstOperation(quick).outcome).toBe('ok');
     expect(quick.faults.messages?.inVain).toHaveLength(1);

@@ -58,9 +58,10 @@ test('under random switches and faults, every acknowledged payment is carried ov
   });
 }, 900_000);
 
-test('a write is not reported as lost when two unapplied log entries build on it at a mode switch', () => {
+test('at a switch away from Raft, a write is not reported as lost if two log entries not yet applied were derived from it', () => {
   const interventions: Intervention[] = [
-    // Extra payments that are never sent but use up operation ids, which seed the delays that expose the bug.
+    // These extra payments are never sent; they only use up operation ids. Random delays are derived from those ids,
+    // and the resulting delays reproduce the bug.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
     switchTo('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
@@ -112,7 +113,7 @@ test('after a switch to CP, a minority’s payment is reported as lost only once
   ]);
 });
 
-test('after a switch to AP, a conflict with a commit that the minority missed is attributed to the partition', () => {
+test('after a switch from CP to AP, a write that conflicts with a commit its side never saw is blamed on the partition', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -158,11 +159,11 @@ describe('after a mode switch, the replicas reported as behind', () => {
     simulation.runUntil(ms(7500));
     return simulation.measures().divergence.differing.flatMap(({ slots }) => slots);
   };
-  // Enough payments to make the Raft log before the mode switch longer than the one after it.
+  // Make enough payments that the Raft log from before the mode switch is longer than the log that starts after it.
   const paid = Array.from({ length: 20 }, (_, i) => pay(ms(1000) + 40_000 * i, 'asha', 1));
   const later = pay(ms(6000), 'ravi', 10);
 
-  test('are the partitioned minority with its pre-switch writes, not the majority', () => {
+  test('are those in the cut-off minority, even though their log from before the switch is longer than the majority’s', () => {
     const waits = pay(ms(3000), 'asha', 50);
     expect(
       behind(simulationOf('ap', [...paid, cut, waits, switchTo('cp', ms(4000)), later])),
@@ -174,7 +175,7 @@ describe('after a mode switch, the replicas reported as behind', () => {
     ['cp', ['ap']],
     ['cp', ['ap', 'cp']],
   ] as const)(
-    'are only the one that was paused under %s and missed the switches %j',
+    'include only the paused replica, when the run starts in mode %s and that replica misses the switches to %j',
     (first, turns) => {
       const pause: Intervention = { kind: 'pause', at: ms(2000), host: 'nariman-point' };
       const switches = turns.map((next, i) => switchTo(next, ms(3000 + 1000 * i)));

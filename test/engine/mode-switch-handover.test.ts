@@ -40,15 +40,17 @@ test('on a mode switch, a Raft replica hands over the state after applying its w
   ]);
 });
 
-test('versions inherited at a mode switch but not yet in the Raft log rank as older than logged ones', () => {
+test('versions that Raft took over at a mode switch but has not yet logged count as older than the versions in its log', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
-  // Deliver the pre-vote and vote round trips, then the leader's appends of its no-op and inherited data.
+  // Elect replica 0 with two round trips (pre-vote, then vote). Then deliver its two appends to replica 1: the no-op
+  // entry, and the versions that it held before the mode switch.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);
-  // A message that forwards versions inherited at the mode switch serves no client operation (id 0).
+  // Replica 1 forwards the data that it held before the mode switch. That message belongs to no client operation, so
+  // its operation id is 0.
   expect(cluster.protocol.serves(cluster.take(1, 0, 'forward').message)).toBe(0);
   const left = exportVersions(cluster.state(1), createMerging(createRegisters({}), [0, 1]));
   expect(left.map(({ key, value }) => [key, value.data])).toEqual([

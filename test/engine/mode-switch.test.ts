@@ -37,7 +37,7 @@ const balances = (simulation: Simulation, slots = ALL) =>
   slots.map((slot) => simulation.held(slot, 'wallet')?.data);
 const same = (balance: number) => ALL.map(() => balance);
 
-describe('a mode switch while the island city is partitioned', () => {
+describe('a mode switch while a minority of the replicas (South Mumbai) is cut off', () => {
   test('from CP to AP lets the minority serve requests from its last state', () => {
     const simulation = played('cp', ms(7000), [
       pay(ms(1000), 'asha', 100),
@@ -77,13 +77,13 @@ describe('a mode switch while the island city is partitioned', () => {
     expect(balances(simulation)).toEqual(same(450));
   });
 
-  test('from AP to CP lets the majority’s later write win over the minority’s earlier one', () => {
+  test('from AP to CP lets the majority side’s later write win over the minority side’s earlier write', () => {
     const north = pay(ms(7000), 'ravi', 30);
     const simulation = played('ap', ms(12_000), [...acts, north, heal(ms(8000))]);
     expect(balances(simulation)).toEqual(same(470));
   });
 
-  test('to CP with no majority on any side fails all requests until a majority is reconnected', () => {
+  test('to CP makes all requests fail if no side has a majority, until a majority is reconnected', () => {
     const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
     const simulation = played('ap', ms(10_000), [
       cut(ms(1000)),
@@ -139,7 +139,7 @@ describe('a replica that misses a mode switch', () => {
     expect(balances(simulation)).toEqual(same(570));
   });
 
-  test('because it is paused switches when it resumes', () => {
+  test('because it is paused changes to the new mode as soon as it resumes', () => {
     const simulation = createSimulation(
       runWith('cp', [
         { kind: 'pause', at: ms(1000), host: 'worli' },
@@ -171,7 +171,7 @@ test.each([
   ['cp', 'ap'],
   ['ap', 'cp'],
 ] as const)(
-  'messages sent just before a switch, at the same instant, are dropped: %s to %s',
+  'messages sent at the very instant of a mode switch, but before it, are dropped (%s to %s)',
   (first, next) => {
     const at = ms(3000);
     const all = (kind: 'pause' | 'resume', time: number) =>
@@ -183,7 +183,8 @@ test.each([
         if (from >= 0 && to >= 0) kinds[dueAt < at ? 'before' : 'since'].add(kind);
       },
     };
-    // A resumed host immediately sends the messages for its overdue timers.
+    // Pause every host, then resume them all at the instant of the switch. Their overdue timers then make them send
+    // messages at exactly that instant, just before the switch.
     const run = runWith(first, [
       ...all('pause', ms(1000)),
       ...all('resume', at),
@@ -209,7 +210,7 @@ test('switching between AP and tunable changes only the quorum sizes', () => {
   expect(balances(simulation, SOUTH)).toEqual([450, 450]);
 });
 
-describe('custom quorums that a minority cannot meet, after a switch to AP', () => {
+describe('custom quorum sizes that a minority cannot meet, when the service then switches to AP', () => {
   const acts = [
     cut(ms(2000)),
     pay(ms(3000), 'asha', 50),
@@ -220,7 +221,7 @@ describe('custom quorums that a minority cannot meet, after a switch to AP', () 
   const settings = ['read', 'write'].map((level) => ({ path: `services.main.${level}`, value: 3 }));
   const after = (mode: Mode) => simulated({ ...runWith(mode, acts), settings }, ms(7000));
 
-  test('are dropped if the run began in tunable mode, so the minority is available', () => {
+  test('are discarded if the run began in tunable mode, so the minority side can serve requests again', () => {
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
     const [south] = groupsIn(simulation, ISLAND);
@@ -304,7 +305,10 @@ describe('a mode switch at an arbitrary time', () => {
     });
   });
 
-  /** Runs to 9 s. Returns counts of paid and pending payments, and the replicas' distinct debited totals. */
+  /**
+   * Simulates the run to 9 s and counts the paid and pending payments. `left` lists the distinct totals that the
+   * replicas have debited from the initial 600.
+   */
   function paidOff(
     run: Run,
     parts: FullEngineParts,
@@ -353,8 +357,8 @@ describe('a mode switch at an arbitrary time', () => {
   });
 
   /**
-   * The other replicas' balances after the leader acknowledges a payment and crashes, and the mode switches to AP. Null
-   * unless the client's replica was the leader.
+   * Runs a payment under CP, crashes the leader just after it acknowledges, switches to AP, and returns the surviving
+   * replicas' balances. Returns null if, with this seed, the client's replica is not the leader.
    */
   function balancesWithoutLeader(
     seed: number,
@@ -364,8 +368,8 @@ describe('a mode switch at an arbitrary time', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // Require the client's own replica to be the leader. Otherwise that replica would learn of the commit while
-    // relaying the reply.
+    // Use only runs in which the client's own replica (0) is the leader. In other runs it would learn of the commit by
+    // relaying the reply, and the test needs only the leader to know.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];

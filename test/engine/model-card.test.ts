@@ -87,14 +87,17 @@ test.each<[LatencySpec, number, number | null]>([
     10,
     40,
   ],
-])('a link with latency %o has the range %s to %s', (latency, least, most) => {
-  const [first, ...others] = mumbai.fibres;
-  const card = scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }] });
-  expect(card.cables).toEqual({ least, most });
-  expect(
-    scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }, ...others] }).pairs!.most,
-  ).toEqual(most === null ? null : expect.any(Number));
-});
+])(
+  'the summary of a model’s assumptions gives a link with latency %o a delay range of %s to %s',
+  (latency, least, most) => {
+    const [first, ...others] = mumbai.fibres;
+    const card = scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }] });
+    expect(card.cables).toEqual({ least, most });
+    expect(
+      scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }, ...others] }).pairs!.most,
+    ).toEqual(most === null ? null : expect.any(Number));
+  },
+);
 
 test('the startup path that skips schema validation accepts only plain Raft runs without membership changes', () => {
   const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };

@@ -24,7 +24,7 @@ const did = (process: number, f: string, value: unknown, key?: string): readonly
   [process, 'ok', f, value, key],
 ];
 
-describe('reads-from inference', () => {
+describe('inferring which write each read of an imported history read from', () => {
   test('a CAS that writes the value it expects does not read from itself', () => {
     const { linearizable, of } = judged(1, [...did(0, 'cas', [1, 1]), ...did(1, 'read', 1)]);
     expect([linearizable, of('sequential'), of('read-committed')]).toEqual(['ok', 'ok', 'ok']);
@@ -43,7 +43,7 @@ describe('reads-from inference', () => {
     ]);
   });
 
-  test('a CAS and a read of a never-written value are reported as a thin-air violation, with a proof', () => {
+  test('a CAS that expects a never-written value and a read of that value are a thin-air violation, with a proof', () => {
     const { of, ladder } = judged(1, [...did(0, 'cas', [2, 1]), ...did(0, 'read', 2)]);
     expect(of('read-your-writes')).toBe('violated');
     expect(ladder.rungs['read-your-writes'].proof?.kind).toBe('thin-air');
@@ -84,17 +84,18 @@ test('the report counts operations, reads, concurrent and pending operations', (
   expect(worst).toEqual({ k: 1, t: 1 });
   expect(rungs['bounded-staleness']).toMatchObject({ verdict: 'ok', checked: 3 });
   expect(rungs['strong-eventual']).toMatchObject({ why: 'other', checked: 0 });
-  // Each process has a single operation, so there is nothing to check.
+  // Each process makes only one operation, so no read follows a write by the same process. The read-your-writes check
+  // therefore has no reads to examine.
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 0 });
 });
 
-test('read-your-writes counts only the reads that can be compared with the session’s writes', () => {
+test('the read-your-writes check skips a read of another client’s write, whose order relative to the reader’s own is unknown', () => {
   const { rungs, worst } = modelReportOfRecorded(litmus('A w x 1\nA r x 1\nB w x 2\nA r x 2'))!;
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(worst).toEqual({ k: 0, t: 0 });
 });
 
-test('session guarantees are checked for all clients, even beyond the 40th', () => {
+test('in an imported history, session guarantees are checked for every client, even with more than 40 clients', () => {
   const others = Array.from({ length: 40 }, (_, client) => `C${client} r z 0`).join('\n');
   const { rungs } = modelReportOfRecorded(litmus(`${others}\nA w x 1\nA w y 1\nB r y 1\nB r x 0`))!;
   expect(rungs['monotonic-writes']).toMatchObject({
@@ -124,7 +125,7 @@ test('reading a session’s first blind write after its second violates monotoni
   expect(rungs['monotonic-reads']).toMatchObject({ verdict: 'violated', operations: [0, 1, 2, 3] });
 });
 
-describe('agreement of final reads', () => {
+describe('the check that reads after the last write return the same value', () => {
   const agreement = (lines: string) => convergenceOfReads(imported(litmus(lines))!.records);
 
   test('is checked only if at least two reads follow the last write', () => {
@@ -148,7 +149,7 @@ test('a staleness proof names the oldest write that the read missed', () => {
   expect(proofOfLag(records, 4)).toMatchObject({ operations: [1, 2, 4], blame: 4 });
   const { records: first } = imported(litmus('A w x 1\nA w x 2\nB r x 1'))!;
   expect(proofOfLag(first, 2)).toMatchObject({ operations: [0, 1, 2], support: [{}, {}] });
-  // Writes to other keys, failed writes and reads are ignored.
+  // When looking for the missed write, the proof skips writes to other keys, writes that failed, and other reads.
   const others = imported(litmus('A w y 1\nA w x 2\nA r x 2\nA w x 3\nB r x 0'))!.records;
   const refused = others.map((one, at) =>
     at === 1 ? { ...one, outcome: 'failed' as const } : one,
@@ -160,12 +161,13 @@ test('bounded staleness accepts a read exactly at its version (k) and time (t) b
   const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
   const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;
-  // The read misses 2 writes (k), the older by 3 events (t), so it fails if either bound is lower.
+  // `first(k, t)` is the first read that breaks the bounds. The read misses 2 writes, and the older one completed 3
+  // events earlier, so it passes at (2, 3) and fails if either bound is lower.
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });
 
-describe('initial values', () => {
-  test('an object gives the initial value of each key', () => {
+describe('the initial values of keys in an imported history', () => {
+  test('an initial value given as an object, such as { x: 1, y: 2 }, sets the initial value of each key', () => {
     const reads = [
       ...did(0, 'read', 1, 'x'),
       ...did(0, 'read', 2, 'y'),
@@ -176,7 +178,7 @@ describe('initial values', () => {
     expect(judged({ x: 1, y: 2 }, did(0, 'read', 2, 'x')).linearizable).toBe('violated');
   });
 
-  test('in a history without keys, an object is an ordinary initial value', () => {
+  test('in a history without keys, an object given as `init` is the register’s value, not a map from keys to values', () => {
     const right = modelReportOfRecorded(
       {
         id: 'table',

@@ -103,7 +103,8 @@ test.each([
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // This read starts after the previous one returns (2142 ms) but before its async repair lands (20 ms later).
+        // The previous read returns at 2142 ms, and its asynchronous read repair arrives 20 ms later. This read starts
+        // between the two.
         check(ms(2142 + wait), 'uma'),
       ];
       expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);

@@ -10,7 +10,10 @@ import type {
 import { check, ms, SECOND, simulationOf } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
-/** `PHONE`: the round trip between a client and its replica. `INSIDE`: the tolerance for hops within a city. */
+/**
+ * `PHONE` is the round-trip time between a client and its replica. `INSIDE` is the tolerance in latency assertions,
+ * which allows for network hops within a city.
+ */
 const PHONE = ms(2);
 const INSIDE = ms(0.3);
 
@@ -139,7 +142,7 @@ function agree(found: readonly (number | null)[], model: readonly (number | null
   });
 }
 
-test('each level’s latency is the round trip to the k-th nearest replica, with and without cut links @prove', () => {
+test('a consistency level that needs k replicas takes the round trip to the k-th nearest one, with or without cut links @prove', () => {
   fc.assert(
     fc.property(country, level, fc.subarray([...PAIRS]), (drawn, level, apart) => {
       const cut = pairsOf(drawn)
@@ -230,7 +233,8 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
       simulation.runUntil(at);
       for (const { state } of simulation.replicas) orders.add((state as DynamoState).nearness);
     }
-    // Four coordinators give four initial replica orders; allow four more due to jitter.
+    // Each of the four coordinators starts with its own nearest-first order of the replicas. Allow jitter to cause four
+    // reorderings in total.
     expect(orders.size).toBeLessThanOrEqual(4 + 4);
   }
 });

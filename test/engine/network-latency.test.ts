@@ -171,7 +171,8 @@ test('a link can duplicate messages between replicas, each with its own delay', 
   expect(questions).toHaveLength(2);
   expect(questions[0]!.payload).toBe(questions[1]!.payload);
   expect(questions[0]!.dueAt).not.toBe(questions[1]!.dueAt);
-  // Both requests are answered and both replies duplicated. Client messages are never duplicated.
+  // Both copies of the read request are answered, and each reply is duplicated, which makes four. Messages to and from
+  // clients are never duplicated.
   expect(asked(flights, 'read-reply')).toHaveLength(4);
   expect([asked(flights, 'request').length, asked(flights, 'reply').length]).toEqual([1, 1]);
   scenario.fibres = scenario.fibres.map((fibre) => ({ ...fibre, duplication: 0.25 }));

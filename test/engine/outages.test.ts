@@ -14,7 +14,10 @@ const MARKS = {
   o: [null, 0],
 } as const;
 
-/** Builds a history with one request per character of `marks`, 100 ms apart. A space means no request. */
+/**
+ * Builds a history with one request per character of `marks`, 100 ms apart. `MARKS` gives each character's outcome and
+ * duration. A space means no request.
+ */
 const planted = (marks: string, more: object = {}) =>
   marks.split('').flatMap((mark, at) => {
     if (mark === ' ') return [];
@@ -40,7 +43,7 @@ test.each([
   ['goes on while most requests time out', `..${'tttt.'.repeat(8)}tttttt${CALM}`, 4610],
   ['does not add up failures among mostly answered requests', 't....'.repeat(9), 110],
   ['is the longer of two outages', `${'r'.repeat(10)}${CALM}${'r'.repeat(20)}${CALM}`, 1910],
-])('the recovery time %s', (_, marks, millis) => {
+])('the measured recovery time after an outage %s', (_, marks, millis) => {
   expect(rto(planted(marks))).toBe(millis);
 });
 
@@ -48,7 +51,7 @@ test.each([
   ['at another site', { place: 1 }],
   ['from another replica', { replica: 1 }],
   ['to reads', { op: { f: 'read' } }],
-])('successful replies %s do not hide an outage', (_, other) => {
+])('an outage is not hidden by simultaneous successful replies %s', (_, other) => {
   expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
 });
 

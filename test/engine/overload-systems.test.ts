@@ -26,7 +26,7 @@ function measured(
   return { run, values: valuesOf(system.readings, run) as Record<string, number> };
 }
 
-describe('irctc', () => {
+describe('the IRCTC case study: railway ticket booking under overload', () => {
   const under = (value: string): Setting[] => [{ path: 'strategy', value }];
 
   test('every strategy receives the same burst of booking requests', () => {
@@ -63,21 +63,23 @@ describe('irctc', () => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
         expect(values['sold-twice']).toBe(0);
-        // This metric would be negative if a confirmed booking were missing from the ledger.
+        // `taken-untold` counts berths taken in the ledger beyond those confirmed to clients. It would be negative if a
+        // confirmed booking were missing from the ledger.
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
   );
 
-  test('the strategy `later` sells train berths twice under random crashes and link cuts', () => {
+  test('the strategy `later` (AP mode) sells some train berths twice in most runs with random crashes and link cuts', () => {
     expect(
       afterFaults('later').filter((values) => values['sold-twice']! > 0).length,
     ).toBeGreaterThan(seeds.length / 2);
   });
 });
 
-describe('big-billion-days', () => {
-  // Rows: an operator decision's id, the minute it is postponed to, the minute to measure, a metric it raises.
+describe('the `big-billion-days` case study of an overloaded online sale', () => {
+  // Each row holds the id of an operator's decision, the minute to which the test postpones it, the minute at which to
+  // measure, and the metric that the delay should increase.
   const DECISIONS = [
     ['stock-to-ap', 25, 50, 'promised'],
     ['pay-to-ap', 70, 80, 'paid'],
@@ -92,7 +94,7 @@ describe('big-billion-days', () => {
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'the decision %s raises its metric less when postponed, and least when switched off @prove',
+    'the operator decision %s increases its metric: most if taken on time, less if postponed, least if cancelled @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

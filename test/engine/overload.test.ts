@@ -1,4 +1,7 @@
-/** Tests overload: a surge from 10 to 200 clients offers the busiest host twice its capacity for 10 s. */
+/**
+ * Tests behaviour under overload. The number of clients surges from 10 to 200 for 10 s, so that the busiest host
+ * receives twice as many requests as it can serve.
+ */
 import { describe, expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -48,7 +51,10 @@ class Load implements Observer {
   }
 }
 
-/** Returns the service time at which the surge would offer the busiest host twice its capacity. */
+/**
+ * Returns the processing time per message at which the busiest host could handle only half of the traffic that it
+ * receives during the surge.
+ */
 function twiceTheRate(mode: Mode): number {
   const load = new Load();
   const watching: SimulationOptions = { observers: () => [load] };
@@ -67,60 +73,65 @@ const failures = (
       invokedAt >= from && invokedAt < to && (outcome === 'failed' || outcome === 'unknown'),
   );
 
-describe.each(['cp', 'ap'] as const)('%s at twice its capacity', (mode) => {
-  const load = new Load();
-  const simulation = createSimulation(run(mode, twiceTheRate(mode)), {
-    observers: () => [load],
-  });
-  let longest = 0;
-  for (let at = SECOND; at <= 40 * SECOND; at += 5000) {
-    simulation.runUntil(at);
-    longest = Math.max(longest, ...simulation.queues);
-  }
-  const { history } = simulation;
-
-  test('sheds load, failing requests with the reason overload', () => {
-    const refused = failures(history, SURGE.from, SURGE.to).filter(({ why }) => why === 'overload');
-    expect(refused.length).toBeGreaterThan(200);
-    for (const { outcome, reply } of refused) {
-      expect(outcome).toBe('failed');
-      expect(reply?.answeredBy).toEqual([]);
+describe.each(['cp', 'ap'] as const)(
+  'a service in %s mode under twice the load that it can handle',
+  (mode) => {
+    const load = new Load();
+    const simulation = createSimulation(run(mode, twiceTheRate(mode)), {
+      observers: () => [load],
+    });
+    let longest = 0;
+    for (let at = SECOND; at <= 40 * SECOND; at += 5000) {
+      simulation.runUntil(at);
+      longest = Math.max(longest, ...simulation.queues);
     }
-    expect(load.deaths.filter(({ death }) => death?.why === 'overload').length).toBeGreaterThan(
-      200,
-    );
-  });
+    const { history } = simulation;
 
-  test('still serves over a quarter of the requests', () => {
-    const during = history.filter(
-      ({ invokedAt }) => invokedAt >= SURGE.from && invokedAt < SURGE.to,
-    );
-    const answered = during.filter(({ outcome }) => outcome === 'ok' || outcome === 'declined');
-    expect(answered.length / during.length).toBeGreaterThan(0.25);
-  });
+    test('sheds load, failing requests with the reason overload', () => {
+      const refused = failures(history, SURGE.from, SURGE.to).filter(
+        ({ why }) => why === 'overload',
+      );
+      expect(refused.length).toBeGreaterThan(200);
+      for (const { outcome, reply } of refused) {
+        expect(outcome).toBe('failed');
+        expect(reply?.answeredBy).toEqual([]);
+      }
+      expect(load.deaths.filter(({ death }) => death?.why === 'overload').length).toBeGreaterThan(
+        200,
+      );
+    });
 
-  test('keeps its queues bounded', () => {
-    expect(longest).toBeGreaterThan(BOUND / 2);
-    expect(longest).toBeLessThanOrEqual(BOUND + 1);
-  });
+    test('still serves over a quarter of the requests', () => {
+      const during = history.filter(
+        ({ invokedAt }) => invokedAt >= SURGE.from && invokedAt < SURGE.to,
+      );
+      const answered = during.filter(({ outcome }) => outcome === 'ok' || outcome === 'declined');
+      expect(answered.length / during.length).toBeGreaterThan(0.25);
+    });
 
-  test('recovers within five seconds', () => {
-    expect(failures(history, SURGE.to + 5 * SECOND, 39 * SECOND)).toEqual([]);
-    expect(simulation.queues.every((length) => length <= 2)).toBe(true);
-    expect(simulation.measures().agree || mode === 'cp').toBe(true);
-  });
+    test('keeps its queues bounded', () => {
+      expect(longest).toBeGreaterThan(BOUND / 2);
+      expect(longest).toBeLessThanOrEqual(BOUND + 1);
+    });
 
-  test('violations occur only under AP, where they are attributed to overload', () => {
-    const { verdict, violations } = simulation.measures();
-    if (mode === 'cp') expect(verdict).toBe('ok');
-    else expect(violations.some(({ cause }) => cause.kind === 'overload')).toBe(true);
-    expect(violations.every(({ cause }) => cause.kind !== 'bug')).toBe(true);
-  });
-});
+    test('recovers within five seconds after the traffic surge ends', () => {
+      expect(failures(history, SURGE.to + 5 * SECOND, 39 * SECOND)).toEqual([]);
+      expect(simulation.queues.every((length) => length <= 2)).toBe(true);
+      expect(simulation.measures().agree || mode === 'cp').toBe(true);
+    });
 
-describe('a service time of zero', () => {
+    test('violations occur only under AP, where they are attributed to overload', () => {
+      const { verdict, violations } = simulation.measures();
+      if (mode === 'cp') expect(verdict).toBe('ok');
+      else expect(violations.some(({ cause }) => cause.kind === 'overload')).toBe(true);
+      expect(violations.every(({ cause }) => cause.kind !== 'bug')).toBe(true);
+    });
+  },
+);
+
+describe('hosts that take zero time to process a message', () => {
   test.each(['cp', 'ap'] as const)(
-    'leaves the trace unchanged under %s, whatever the queue bound',
+    'gives the same event trace as the default settings under %s, whatever the limit on queue length',
     (mode) => {
       const hash = (settings: Run['settings']): string => {
         const simulation = createSimulation({

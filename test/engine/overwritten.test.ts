@@ -16,7 +16,7 @@ test.each([
   ['on the same side of a cut', [CUT, SOUTH, announces(12, 'meera', 6), heal(20)], []],
   ['across a cut', [CUT, NORTH, announces(12, 'announcer', 6), heal(20)], [5]],
 ])(
-  'an overwritten write counts as lost only across a partition; case: overwritten %s',
+  'an overwritten write counts as lost only if a partition hid it from the overwriter: overwritten %s',
   (_, interventions, lost) => {
     const simulation = simulationOf({ scenario: 'trains', mode: 'ap', seed: 1, interventions });
     simulation.runUntil(25 * SECOND);

@@ -108,7 +108,7 @@ describe('a client with a pending payment', () => {
     expect(at(run, 51).tally.pending).toBe(0);
   });
 
-  test('resumes checking an old payment once the newer ones have ended', () => {
+  test('goes back to polling the status of its oldest payment once its newer payments have finished', () => {
     const impatient = { ...upi, clients: upi.clients.map((one) => ({ ...one, deadline: s(0.1) })) };
     const newer = [3.5, 4, 4.5, 5].map((time) => pay(time, 'meera', 'kabir'));
     const settings = within('switch.checks', { first: s(3) });
@@ -172,12 +172,12 @@ describe('a bank that can process one debit or credit per second', () => {
     expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
-  test('never receives the second credit if the payment coordinator has a rate limit', () => {
+  test('is not sent the second of two overlapping credits if the payment coordinator limits its calls to that bank', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });
 
-  test('reports a debit beyond its capacity as `returned`, not as insufficient funds', () => {
+  test('a debit beyond the bank’s capacity is declined with the reason `returned`, not as insufficient funds', () => {
     const run = begun([pay(3), pay(3.4, 'divya', 'kabir')], slow);
     expect(at(run, 6).phones['divya']).toMatchObject({ why: 'returned', stage: 'dropped' });
   });

@@ -12,7 +12,10 @@ const SILENT: PolicyRule = { id: 'silent', when: { silent: 1 }, ...ONE };
 const LATE: PolicyRule = { id: 'late', when: { late: 0.1 }, ...ONE };
 const ALONE: PolicyRule = { id: 'alone', when: { silent: 2 }, refuse: true };
 
-/** Three replicas, each with a client that reads or overwrites one key: 20 times a second at `a`, else 10. */
+/**
+ * Builds a scenario with three replicas. Each has one client that reads or overwrites a single key: 20 times a second
+ * on host `a`, and 10 times a second on the others.
+ */
 const scenarioWith = (policy: PolicySettings, mode: 'cp' | 'tunable'): Scenario => ({
   version: 1,
   name: 'three',
@@ -86,7 +89,7 @@ const outcomesAt = (run: Simulation, host: number, from: number) =>
       .map(({ outcome, why }) => why ?? outcome),
   );
 
-describe('rules', () => {
+describe('the rules of an adaptive consistency policy', () => {
   test('a replica applies the first policy rule whose condition it observes locally', () => {
     const rules: PolicyRule[] = [
       { id: 'disabled', off: true, refuse: true },
@@ -181,7 +184,7 @@ describe('rules', () => {
   });
 });
 
-describe('takeover', () => {
+describe('a policy rule that makes a standby take over as primary', () => {
   const failover: PolicyRule = {
     id: 'failover',
     hosts: ['c'],
@@ -216,14 +219,14 @@ describe('takeover', () => {
     expect(run.measures().lostWrites).not.toEqual([]);
   });
 
-  test('a leader that is already the only voter does not take over again', () => {
+  test('a leader that is already the only voter does not perform a second forced takeover when it is cut off again', () => {
     const faults = [isolateC(2000), rejoinC(5000), isolateC(6000)];
     expect(outcomesAt(until(9, withVoters(['a'], [failover], faults)), 2, 4200)).toEqual(
       new Set(['ok']),
     );
   });
 
-  test('a primary continues alone while its synchronous standby is unreachable, and resumes waiting once it is back', () => {
+  test('a primary commits alone while its synchronous standby is unreachable, and waits for it again once it is back', () => {
     const rules: PolicyRule[] = [
       { id: 'alone', hosts: ['a'], when: { silent: ['c'] }, takeover: true },
       { id: 'together', hosts: ['a'], members: ['a', 'c'] },
@@ -241,7 +244,7 @@ describe('takeover', () => {
   });
 });
 
-describe('a policy cannot see the truth', () => {
+describe('a policy reacts only to what its replica can observe, not to the actual faults', () => {
   const seenBy = (host: number, fault: Intervention, rules: PolicyRule[]) =>
     until(5, runWith({ rules }, [fault])).policyChanges.filter(({ slot }) => slot === host);
 
@@ -263,7 +266,7 @@ describe('a policy cannot see the truth', () => {
     expect(seenBy(0, { kind: 'cut', at: ms(1500), fibres: ['ac'] }, [SILENT])).toEqual([]);
   });
 
-  test('a replica whose outgoing messages are lost sees no silent peer, and detects only late replies', () => {
+  test('a replica that can receive but not send does not match the `silent` peer condition, only the `late` replies condition', () => {
     expect(seenBy(2, muteC(1500), [SILENT])).toEqual([]);
     const [change] = seenBy(2, muteC(1500), [SILENT, LATE]);
     expect(change).toMatchObject({ rule: { id: 'late' }, seen: { silent: [] } });
@@ -276,11 +279,11 @@ describe('a policy cannot see the truth', () => {
   });
 });
 
-describe('levels that differ by replica and time', () => {
+describe('a policy that changes the consistency level of one replica during a run', () => {
   const rules = [{ ...SILENT, hosts: ['c'] }];
   const faults = [isolateC(2500), rejoinC(5500)];
 
-  test('a partitioned replica’s ability to read and write follows its active policy rule', () => {
+  test('whether a partitioned replica can read and write depends on the consistency levels that its policy currently selects', () => {
     const run = until(2.9, runWith({ rules }, faults));
     expect(run.powers('main', 'k', ['c'])).toEqual([{ read: false, write: false }]);
     expect(run.looks('main', 'k')[2]).toBeNull();
@@ -292,7 +295,7 @@ describe('levels that differ by replica and time', () => {
     expect(outcomesAt(run, 2, 3000)).toEqual(new Set(['ok']));
   });
 
-  test('one replica dropping to ONE causes stale reads at replicas still on QUORUM, and the checker reports them', () => {
+  test('if one replica lowers its level to ONE, reads at replicas still using QUORUM go stale, and the checker reports them', () => {
     const stale = (run: Simulation, filter: object) =>
       evaluate({ measure: 'staleReads', ...filter }, run).value;
     const run = until(9, runWith({ rules }, faults));
@@ -324,7 +327,7 @@ describe('levels that differ by replica and time', () => {
   });
 });
 
-describe('verdicts from the run without the policy', () => {
+describe('rating a policy’s decisions by comparing with the same run without the policy', () => {
   const verdicts = (policy: PolicySettings, faults: Intervention[], seconds = 9) => {
     const run = until(seconds, runWith(policy, faults));
     const at = (host: string) =>
@@ -335,21 +338,21 @@ describe('verdicts from the run without the policy', () => {
     return { a: at('a'), c: at('c') };
   };
 
-  test('a rule is rated `needless` if it fired though QUORUM would have succeeded, and `blind` if it failed to fire', () => {
+  test('a policy rule is rated `needless` if it fired where QUORUM would have worked, and `blind` if it was needed but never fired', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('a policy rule gets no rating until there are five seconds of evidence', () => {
+  test('an adaptive policy’s rule is not rated until five seconds of the run can be used to judge it', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
-  test('a rule evaluated every second triggers in time, but one evaluated every 5 s is rated `late` @prove', () => {
+  test('a policy rule is rated `late` if it is evaluated only every 5 s, but not if it is evaluated every second @prove', () => {
     const rules = [{ ...LATE, hosts: ['c'] }];
     expect(verdicts({ rules }, [muteC(1500)])).toEqual({ a: [], c: [] });
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });
   });
 
-  test('the third and later rule changes within ten seconds count as oscillations', () => {
+  test('when a policy changes a replica’s rule three or more times in ten seconds, the third and later changes are oscillations', () => {
     const faults = [isolateC(500), rejoinC(1500), isolateC(2500), rejoinC(3500), isolateC(15_500)];
     const run = until(17, runWith({ rules: [SILENT] }, faults));
     expect(evaluate({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);
@@ -357,7 +360,7 @@ describe('verdicts from the run without the policy', () => {
   });
 });
 
-describe('validation', () => {
+describe('validation of adaptive policy settings', () => {
   const problemOf = (run: Run) => {
     const resolved = resolveScenario(run);
     return resolved.ok ? null : resolved.problem;
@@ -382,7 +385,7 @@ describe('validation', () => {
     });
   });
 
-  test('rejects a switch to Raft while a policy rule sets consistency levels, in a file and during a run', () => {
+  test('rejects a switch to Raft, whether scripted or made during a run, while a policy rule sets consistency levels', () => {
     const toRaft: Intervention = { kind: 'switch', at: ms(500), service: 'main', mode: 'cp' };
     expect(problemOf(runWith({ rules: [SILENT] }, [toRaft]))?.parameters['how']).toBe('no-levels');
     expect(createSimulation(runWith({ rules: [SILENT] })).intervene(toRaft)).not.toBeNull();

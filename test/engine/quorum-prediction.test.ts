@@ -10,7 +10,10 @@ import {
 } from './quorum-prediction-runs.ts';
 import type { HostOutcomes } from './quorum-prediction-runs.ts';
 
-/** `npm run prove` tests every quorum setting; other runs test every seventh, with a different offset for each cut. */
+/**
+ * Stride through the list of quorum settings. The thorough suite (`npm run prove`) tests all of them. Normal test runs
+ * take every seventh, starting at a different offset for each partition.
+ */
 const STEP = process.env['PROVE'] ? 1 : 7;
 
 const answered = (can: boolean): string => (can ? 'ok' : 'failed: no-quorum');
@@ -22,36 +25,40 @@ function predicted(topology: Scenario, cut: string): Map<string, HostOutcomes> {
     parts.flatMap(({ hosts, powers }) =>
       hosts.map((host): [string, HostOutcomes] => [
         host,
-        // A payment reads before it writes, so it needs both quorums.
+        // In this simulation a payment reads the balance before it writes, so it needs both a read quorum and a write
+        // quorum.
         { check: answered(powers.read), pay: answered(powers.read && powers.write) },
       ]),
     ),
   );
 }
 
-describe.each(QUORUM_TOPOLOGIES)('quorum predictions with %s', (_, topology, n) => {
-  test.each(topology.cuts.map((cut, at) => [cut.id, cut, at] as const))(
-    'match the simulated outcomes under the cut %s @prove',
-    (_name, cut, at) => {
-      const wrong: unknown[] = [];
-      let kinds = new Set<string>();
-      const settings = allSettings(n).filter((_setting, index) => (index + at) % STEP === 0);
-      for (const setting of settings) {
-        const scenario = withQuorums(topology, setting);
-        const outcomes = outcomesUnderCut(scenario, cut);
-        const facts = predicted(scenario, cut.id);
-        expect(facts.size).toBe(scenario.hosts.length);
-        for (const [host, outcome] of outcomes) {
-          const fact = facts.get(host);
-          if (fact?.check !== outcome.check || fact.pay !== outcome.pay) {
-            wrong.push({ setting, host, fact, outcome });
+describe.each(QUORUM_TOPOLOGIES)(
+  'predictions of which hosts can read and write with %s',
+  (_, topology, n) => {
+    test.each(topology.cuts.map((cut, at) => [cut.id, cut, at] as const))(
+      'match the simulated outcomes under the cut %s @prove',
+      (_name, cut, at) => {
+        const wrong: unknown[] = [];
+        let kinds = new Set<string>();
+        const settings = allSettings(n).filter((_setting, index) => (index + at) % STEP === 0);
+        for (const setting of settings) {
+          const scenario = withQuorums(topology, setting);
+          const outcomes = outcomesUnderCut(scenario, cut);
+          const facts = predicted(scenario, cut.id);
+          expect(facts.size).toBe(scenario.hosts.length);
+          for (const [host, outcome] of outcomes) {
+            const fact = facts.get(host);
+            if (fact?.check !== outcome.check || fact.pay !== outcome.pay) {
+              wrong.push({ setting, host, fact, outcome });
+            }
+            kinds = kinds.add(`${outcome.check} ${outcome.pay}`);
           }
-          kinds = kinds.add(`${outcome.check} ${outcome.pay}`);
         }
-      }
-      expect(wrong).toEqual([]);
-      // Guards against a vacuous test in which every setting gives the same outcome.
-      expect(kinds.size).toBeGreaterThan(1);
-    },
-  );
-});
+        expect(wrong).toEqual([]);
+        // Guards against a vacuous test in which every setting gives the same outcome.
+        expect(kinds.size).toBeGreaterThan(1);
+      },
+    );
+  },
+);

@@ -99,7 +99,7 @@ describe('metrics computed from the history', () => {
     expect(value({ measure: 'lastRead', client, to: read.invokedAt + 1 })).toBe(read.seen!.data);
   });
 
-  test('partition metrics report the partition’s duration and its largest side, which alone serves reads under CP', () => {
+  test('partition metrics give the partition’s duration, the size of its largest side and how many replicas can serve reads', () => {
     const during = valueIn(at(20, island));
     const readings: Reading[] = [
       { measure: 'partitionTime' },
@@ -152,12 +152,15 @@ describe('consistency metrics', () => {
   const ofKey = run.history.filter((one) => one.op.key === 'expected' && isOk(one));
   const writes = ofKey.filter(({ op }) => op.f !== 'read');
   const reads = ofKey.filter(({ op }) => op.f === 'read');
-  /** This key has a single writer, so its write ids are in order. */
+  /**
+   * Finds the first write that was acknowledged before `read` began but is newer than what it returned. Comparing ids
+   * is enough, because the key has a single writer.
+   */
   const firstMissed = (read: OperationRecord) =>
     writes.find(({ id, finishedAt }) => id > read.seen!.id && finishedAt < read.invokedAt);
   const stale = reads.filter(firstMissed);
 
-  test('stale reads, staleness and reported age match a recount', () => {
+  test('the stale read count, worst staleness and worst reported age match values recomputed from the history', () => {
     const behind = stale.map((read) => read.invokedAt - firstMissed(read)!.finishedAt);
     expectCount(run, { measure: 'staleReads' }, stale);
     expect(value({ measure: 'staleness' })).toBe(Math.max(...behind) / 1000);
@@ -237,14 +240,14 @@ describe('metrics computed by the checkers', () => {
     expectCount(ap, { measure: 'regressions' }, reads.filter(isLower));
   });
 
-  test('a metric that names another mode is measured at the same seed and time under that mode', () => {
+  test('a metric that specifies another mode is measured on a run in that mode, with the same seed and at the same time', () => {
     const violations = { measure: 'violations' } as const;
     expect(evaluate({ ...violations, mode: 'ap' }, cp)).toEqual(evaluate(violations, ap));
     expect(valueIn(ap)({ ...violations, mode: 'cp' })).toBe(0);
   });
 });
 
-describe('measures of two payments from one balance of 600, on the two sides of a partition', () => {
+describe('metrics of a double spend: two payments from one balance of 600, made on opposite sides of a partition', () => {
   const { fibres } = at(0, island).scenario.cuts[0]!;
   const pays = (client: string, amount: number, seconds: number): Run['interventions'][number] =>
     pay(seconds * SECOND, client, amount);
@@ -270,7 +273,7 @@ describe('measures of two payments from one balance of 600, on the two sides of 
     expect(of('missedWrites')).toEqual([1, 0]);
   });
 
-  test('both replies count as violations, and only the later payment is debited in the end', () => {
+  test('both payments count as violations, and the final balance reflects only the later one', () => {
     const debited = (client: string) => valueIn(after)({ measure: 'debited', ...wallet, client });
     expectCount(after, { measure: 'violatingAnswers', manual: true }, after.history);
     expect(valueIn(after)({ measure: 'requests', manual: false })).toBe(0);
@@ -281,7 +284,7 @@ describe('measures of two payments from one balance of 600, on the two sides of 
   });
 });
 
-describe('metrics of replica state', () => {
+describe('metrics that are computed from the replicas’ stored state', () => {
   test('a CRDT loses updates only while every replica that has them is down @prove', () => {
     const run = runOf(MERGING, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
@@ -295,7 +298,7 @@ describe('metrics of replica state', () => {
     expect(lost(crashed)).toBeGreaterThanOrEqual(inDelhi.length);
   });
 
-  test('the `stored` metric gives a counter’s merged value, or one replica’s with a host filter', () => {
+  test('the `stored` metric gives a counter’s merged value, or its value at one replica if `host` is given', () => {
     const run = at(14, runOf(MERGING, { variant: 'seats' }, 1));
     const sold = run.history.filter(({ invokedAt }) => invokedAt < run.now - 1000);
     const inDelhi = sold.filter(({ replica }) => replica === 1);
@@ -355,7 +358,7 @@ describe('metrics of multi-step payments', () => {
     expect([pending(knownAt - 0.001), pending(knownAt + 0.001)]).toEqual([1, 0]);
   });
 
-  test('under two-phase commit only the bank that was reached is prepared', () => {
+  test('under two-phase commit, the `prepared` metric counts a payment at the reachable bank but not at the cut-off one', () => {
     const value = valueIn(at(5, payment('two-phase')));
     const prepared = (participant: string) => value({ measure: 'prepared', participant });
     expect(['bank-mumbai', 'bank-bengaluru'].map(prepared)).toEqual([1, 0]);

@@ -50,7 +50,10 @@ function scenarioOf(
   });
 }
 
-/** Reference model: true if `level` can be met by a client that reaches `reached` of `centres` datacentres. */
+/**
+ * Computes independently of the engine whether the consistency `level` can be met when a client reaches only `reached`
+ * of the `centres` datacentres, each with `copies` replicas.
+ */
 function isAvailable(
   level: (typeof LEVELS)[number],
   centres: number,
@@ -86,7 +89,7 @@ const cases = [1, 2, 3].flatMap((centres) =>
 );
 
 test.each(cases)(
-  'each level is available as expected with $centres datacentres of $machines hosts and $copies replicas, one partitioned',
+  'each level has the predicted availability with 1 of $centres datacentres cut off ($machines hosts, $copies replicas each)',
   ({ centres, copies, machines }) => {
     for (const level of LEVELS) {
       const simulation = simulationOf({

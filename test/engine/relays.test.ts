@@ -5,7 +5,10 @@ import { clientAt, scenarioFrom } from './scenarios.ts';
 
 const phone = (id: string, site: string) => clientAt(site, { id, deadline: ms(900) });
 
-/** Host a rejects requests while busy, and a local client keeps it busy as c's forwarded request arrives. */
+/**
+ * Host `a` has no request queue, so it rejects requests while it is busy. The client at `a` keeps it busy at the moment
+ * when a request forwarded by host `c` arrives.
+ */
 const SCENARIO = scenarioFrom({
   name: 'relays',
   duration: ms(2000),

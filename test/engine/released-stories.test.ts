@@ -65,7 +65,7 @@ it('list and text edits made during a partition all survive the merge', () => {
 });
 
 it.each([7, 8])(
-  'after the repair replicas converge, losing likes only under last write wins, seed %i',
+  'replicas converge after the partition heals, and “likes” are lost only under last-write-wins, with seed %i',
   (seed) => {
     const { likes, lost, lowest, highest } = shown(merging, 'together', seed);
     expect({ lost, lowest, highest }).toEqual({ lost: 0, lowest: likes, highest: likes });

@@ -7,7 +7,10 @@ import { microservices } from '../../src/engine/systems/microservices/scenario.t
 import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
-/** Each deliberately faulty strategy must be exposed within this many random fault schedules. */
+/**
+ * Each deliberately faulty saga strategy must produce an inconsistency in at least one of this many random fault
+ * schedules.
+ */
 const SEARCHED = 40;
 const FAULTS_UNTIL = 9 * SECOND;
 const GIVE_UP_AT = 60 * SECOND;
@@ -116,7 +119,8 @@ describe.each([
   },
   {
     name: 'microservices',
-    // Diners 5 and 10 order sold-out dishes. The cooking delay is shortened, so that faults hit every saga stage.
+    // Keep only the clients diner-1 to diner-5 and diner-10; of these, 5 and 10 order sold-out dishes. The cooking
+    // stage is shortened to 1 s, so that the random faults hit every stage of the saga.
     scenario: shortened(microservices, /^diner-([1-5]|10)$/),
     settings: [{ path: 'services.desk.keys.pay:.flow.stages.cooking.delay', value: SECOND }],
     disagreements: lunchDisagreements,
@@ -139,7 +143,8 @@ describe.each([
     const interventions = faultsOf(scenario, seed).toSorted((a, b) => a.at - b.at);
     const options = { measured: false, chronicle: false };
     const run = simulationOf({ scenario, settings, seed, interventions }, options);
-    // By this time each restarted host has replayed its log, and each client has a reply or has timed out.
+    // Run to 2 s after the last fault. By then each restarted host has replayed its log, and each client has received a
+    // reply or timed out.
     run.runUntil(FAULTS_UNTIL + 2 * SECOND);
     while (!isSettled(run) && run.now < GIVE_UP_AT) run.runUntil(run.now + SECOND);
     expect(isSettled(run), `seed ${seed} has settled`).toBe(true);
@@ -160,7 +165,7 @@ describe.each([
   }, 600_000);
 
   test.each(Object.entries(wrong))(
-    'the consistency check exposes the faulty strategy %s by the mismatch: %s',
+    'under the faulty strategy %s, some random schedule ends with this inconsistency: %s',
     (strategy, symptom) => {
       const seeds = Array.from({ length: SEARCHED }, (_, i) => i + 1);
       expect(seeds.some((seed) => disagreements(settled(seed, strategy)).includes(symptom))).toBe(

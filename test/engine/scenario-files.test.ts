@@ -31,7 +31,7 @@ function scenarioIn(bytes: Uint8Array): unknown {
   return read.ok ? read.file.run.scenario : read.problem;
 }
 
-describe('a scenario file parses to the same scenario', () => {
+describe('a scenario file gives the same scenario whatever its encoding or formatting', () => {
   test.each([
     ['as it is', utf8(CLEAN)],
     ['with a mark in front', utf8(`\ufeff${CLEAN}`)],
@@ -50,7 +50,7 @@ describe('a scenario file parses to the same scenario', () => {
     ['with half a fence', utf8(`${CLEAN}\n\`\`\``)],
     ['with a field that stands twice and says the same', utf8(CLEAN.replace('{', '{"version":1,'))],
     ['with the schema it is checked by', utf8(CLEAN.replace('{', '{"$schema":"x.json",'))],
-  ])('%s', (_, bytes) => {
+  ])('when written %s', (_, bytes) => {
     expect(scenarioIn(bytes)).toEqual(NOTED);
   });
 });
@@ -85,7 +85,7 @@ const FLAWED: readonly (readonly [text: string, why: string, line: number, colum
   ['{"a": "C:\\data"}', 'escape', 1, 7],
 ];
 
-describe('malformed JSON', () => {
+describe('parsing a scenario file with malformed JSON', () => {
   test.each(FLAWED)(
     'rejects %j with its cause, line and column',
     async (text, why, line, column) => {
@@ -104,7 +104,7 @@ describe('malformed JSON', () => {
     },
   );
 
-  test('the cases cover every syntax error that has a message', async () => {
+  test('the test inputs cover every kind of syntax error for which the app has an error message', async () => {
     const { flaws } = await loadProblems('en');
     expect(new Set(FLAWED.map(([, why]) => why))).toEqual(new Set(Object.keys(flaws)));
   });
@@ -131,7 +131,7 @@ test('a scenario file may omit the `cuts` and `timeline` fields', () => {
   expect(parsed.ok && parsed.value).toEqual({ ...mumbai, cuts: [], timeline: [] });
 });
 
-describe('validation errors in a file', () => {
+describe('validation errors in a scenario file', () => {
   const lines = CLEAN.split('\n');
   const lineOf = (text: string): number => lines.findIndex((line) => line.includes(text)) + 1;
   const problemIn = (text: string) => {
@@ -183,7 +183,7 @@ describe('validation errors in a file', () => {
   });
 });
 
-describe('times with a unit', () => {
+describe('scenario times written with a unit, such as “15 ms”', () => {
   const within = (value: unknown): unknown => {
     const parsed = parseScenario({ ...RICH, detectionDelay: value });
     return parsed.ok ? parsed.value.detectionDelay : parsed.problem.kind;
@@ -216,7 +216,7 @@ describe('times with a unit', () => {
     ['0.0001 ms', 'out-of-range'],
     ['2 h', 'out-of-range'],
     ['-1 ms', 'out-of-range'],
-  ])('rejects %s', (text, kind) => {
+  ])('the invalid time “%s” is rejected', (text, kind) => {
     expect(within(text)).toBe(kind);
   });
 

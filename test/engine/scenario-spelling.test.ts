@@ -34,7 +34,9 @@ const swapCase = (text: string): string =>
 const fullWidth = (text: string): string =>
   text.replace(/[!-~]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) + 0xfee0));
 
-/** Fields that are never normalized: free text, and values matched by prefix. */
+/**
+ * Fields whose spelling the parser never normalizes, because they hold free text or values that are matched by prefix.
+ */
 const FREE = new Set(['note', 'path', 'payees']);
 /** Fields that declare a name, where case is significant. */
 const DECLARES = new Set(['id', 'name', 'region', 'by']);
@@ -52,12 +54,15 @@ const VARIANTS: Readonly<Record<string, Retype>> = {
     typeof value === 'string' && !FREE.has(field) ? ` ${value}\u00a0` : value,
 };
 
-describe.each([...BUILT_IN, RICH])('$name', (scenario) => {
-  test.each(Object.entries(VARIANTS))('parses to the same scenario with %s @prove', (_, retype) => {
-    expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
-  });
+describe.each([...BUILT_IN, RICH])('spelling variations of the scenario $name', (scenario) => {
+  test.each(Object.entries(VARIANTS))(
+    'parses to the same scenario when its file is rewritten with %s @prove',
+    (_, retype) => {
+      expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
+    },
+  );
 
-  test('is unchanged by normalization when already clean', () => {
+  test('normalizing the spelling of a scenario that is already spelled correctly changes nothing', () => {
     expect(respelledScenario(scenario)).toEqual(scenario);
   });
 });
@@ -83,7 +88,7 @@ test('a run’s scenario name, settings and interventions are normalized too', (
   expect(opened(typed)).toEqual(clean);
 });
 
-test('an operation’s name and numbers are normalized, but user text is not', () => {
+test('parsing normalizes the case of an operation’s name and numbers given as strings, but leaves user text unchanged', () => {
   const upi = builtIn('upi')!;
   const [payer, payee] = upi.clients;
   const paying = (name: string, fields: object) => {
@@ -138,7 +143,7 @@ describe('spelling normalization rejects', () => {
     });
   });
 
-  test.each(['', 'bell\u0007', 'x'.repeat(61)])('the name %j', (name) => {
+  test.each(['', 'bell\u0007', 'x'.repeat(61)])('the invalid scenario name %j', (name) => {
     expect(refusal({ ...mumbai, name })).toMatchObject({ path: 'name' });
   });
 });

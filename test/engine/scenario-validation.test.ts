@@ -145,7 +145,8 @@ describe('scenario validation reports the kind and field of', () => {
     expect(loadScenario('{"name":')).toMatchObject({ problem: { kind: 'not-json' } });
     const busy = { ...crowd, duration: LIMITS.duration };
     expect(problemOf(busy)).toEqual(['too-large', 'clients.3.workload']);
-    // The request rate limit ignores a short `duration`, because the user can keep playing past it.
+    // A short `duration` does not exempt a scenario from the limit on its request rate, because the user can keep
+    // playing after that duration.
     const eager = (gapMin: number) =>
       crowd.clients.map((client) => ({
         ...client,
@@ -157,7 +158,7 @@ describe('scenario validation reports the kind and field of', () => {
     ]);
   });
 
-  test('timers or workloads with too high an estimated message rate', () => {
+  test('a scenario whose timers or workloads would send too many messages per second', () => {
     const everywhere = (heartbeat: number) => ({
       ...mumbai,
       hosts: Array.from({ length: 64 }, (_, i) => ({ id: `h${i}`, site: 'bkc' })),
@@ -223,7 +224,7 @@ describe('scenario validation reports the kind and field of', () => {
     expect(problemOf({ ...mumbai, timeline })).toEqual([kind, `timeline.0.${field}`]);
   });
 
-  test('unknown, duplicate, contradictory and unreachable references', () => {
+  test('unknown references, duplicates, contradictory values and unreachable sites', () => {
     const cases: [string, unknown, string][] = [
       ['fibres.0.a', 'pune', 'unknown-reference'],
       ['fibres.0.b', 'nariman-point', 'contradicts'],
@@ -274,7 +275,7 @@ function structuredCloneWith(path: string, value: unknown): unknown {
   });
 }
 
-describe('mode and settings', () => {
+describe('resolving a run’s mode and settings', () => {
   test.each([
     ['cp', 'raft', undefined],
     ['ap', 'dynamo', { read: 'ONE', write: 'ONE', quorum: 'sloppy', readRepair: 'async' }],

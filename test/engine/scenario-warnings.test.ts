@@ -23,7 +23,7 @@ test.each(
   [...BUILT_IN, RICH, smallDraft(), citiesDraft(), ...published].map(
     (each) => [each.name, each] as const,
   ),
-)('%s triggers no warning', (_, scenario) => {
+)('the scenario “%s” triggers no validation warning', (_, scenario) => {
   expect(scenarioWarnings(scenario)).toEqual([]);
 });
 

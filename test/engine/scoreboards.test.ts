@@ -55,7 +55,7 @@ it('the metric for money created by refunds matches the banks’ balances, payme
 it('the scoreboard counts money in transit and pending payments during a partition @prove', () => {
   const { run, value, cases, casesAmount, count } = play('upi-evening', { strategy: 'storm' }, 98);
   const missing = 3 * 5000 + 240 * 10_000 - sum(balances(run, 'bank-'));
-  // Allow a difference of one payment: a follower may not have applied the latest one yet.
+  // Allow a difference of one payment (up to ₹1,000), because a follower may not have applied the latest one yet.
   expect(Math.abs(value('in-transit')! - missing)).toBeLessThanOrEqual(1000);
   expect(casesAmount('in-transit')).toBe(value('in-transit'));
   expect([value('money-created'), cases('money-created')]).toEqual([0, []]);
@@ -94,7 +94,7 @@ it('the scoreboard’s overdrafts and lost debits match the wallets’ balances 
   ]);
 });
 
-it('the scoreboard’s counts of card sales declined later and queued NEFT transfers match the accounts @prove', () => {
+it('the scoreboard’s totals of card sales declined later and of queued bank (NEFT) transfers match the account balances @prove', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -

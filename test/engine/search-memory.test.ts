@@ -10,7 +10,7 @@ test('the linearizability search’s cache retains every configuration and count
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('a search state is skipped if a cached equal state used no more of any resource', () => {
+test('a search state is skipped if an equal one was already reached using no more operations of unknown outcome', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);
@@ -18,7 +18,7 @@ test('a search state is skipped if a cached equal state used no more of any reso
   expect(known.add([5, 3], [1, 1])).toBe(true);
 });
 
-test('configurations with colliding hashes are distinguished', () => {
+test('the linearizability search’s cache tells apart two search states whose hashes collide', () => {
   const known = new Configurations();
   expect(known.add([0, 0], [])).toBe(true);
   // Chosen to collide with [0, 0]; update it if the hash function changes.

@@ -1,4 +1,7 @@
-/** Faulty checkers, simulated by distorting the real checker's input. Each must misjudge a fixed history. */
+/**
+ * Tests that fixed histories catch typical checker bugs. Each bug is simulated by distorting the real checker's input,
+ * and must produce a wrong verdict on its history.
+ */
 import { describe, expect, test } from 'vitest';
 import { judgeLinearizable, operationsOf } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
@@ -149,7 +152,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
 };
 
-describe('a pinned history exposes a checker that', () => {
+describe('a fixed example history exposes a deliberately faulty checker that', () => {
   test.each(Object.entries(MUTANTS))('%s', (_, { says, caughtBy, truth }) => {
     expect(holds(caughtBy)).toBe(truth);
     expect(says(caughtBy)).toBe(!truth);

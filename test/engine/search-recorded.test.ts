@@ -18,38 +18,41 @@ interface Line extends Omit<RecordedHistory, 'events'> {
 const isThere = existsSync(FOLDER);
 if (!isThere) console.log('skipped: ../shared/histories is absent');
 
-describe.runIf(isThere)('recorded histories', () => {
-  test.each(FILES)(
-    'every history in %s gets its recorded verdict and first violating event',
-    (file) => {
-      const lines = readFileSync(new URL(`${file}.jsonl`, FOLDER), 'utf8')
-        .trim()
-        .split('\n');
-      const counts = { ok: 0, violated: 0, unknown: 0 };
-      let steps = 0;
-      for (const line of lines) {
-        const { expected, firstBad, ...history } = JSON.parse(line) as Line;
-        const events = history.events.map(
-          ([process, type, f, value, key = null]): RecordedEvent => {
-            return { process, type, f, value, key };
-          },
+describe.runIf(isThere)(
+  'the linearizability search on recorded histories with known verdicts',
+  () => {
+    test.each(FILES)(
+      'every history in %s gets its recorded verdict and first violating event',
+      (file) => {
+        const lines = readFileSync(new URL(`${file}.jsonl`, FOLDER), 'utf8')
+          .trim()
+          .split('\n');
+        const counts = { ok: 0, violated: 0, unknown: 0 };
+        let steps = 0;
+        for (const line of lines) {
+          const { expected, firstBad, ...history } = JSON.parse(line) as Line;
+          const events = history.events.map(
+            ([process, type, f, value, key = null]): RecordedEvent => {
+              return { process, type, f, value, key };
+            },
+          );
+          const judged = judgeLinearizable({ ...history, events }, { explained: false });
+          const verdict = expected === 'ok' ? 'ok' : 'violated';
+          expect([history.id, judged.verdict, judged.firstBad]).toEqual([
+            history.id,
+            verdict,
+            firstBad,
+          ]);
+          counts[judged.verdict]++;
+          steps = Math.max(steps, judged.steps);
+        }
+        const { ok, violated, unknown } = counts;
+        console.log(
+          `${file}: ${lines.length} histories, ${ok} ok, ${violated} violated, ${unknown} unknown, ` +
+            `all as expected, at most ${steps} steps`,
         );
-        const judged = judgeLinearizable({ ...history, events }, { explained: false });
-        const verdict = expected === 'ok' ? 'ok' : 'violated';
-        expect([history.id, judged.verdict, judged.firstBad]).toEqual([
-          history.id,
-          verdict,
-          firstBad,
-        ]);
-        counts[judged.verdict]++;
-        steps = Math.max(steps, judged.steps);
-      }
-      const { ok, violated, unknown } = counts;
-      console.log(
-        `${file}: ${lines.length} histories, ${ok} ok, ${violated} violated, ${unknown} unknown, ` +
-          `all as expected, at most ${steps} steps`,
-      );
-      expect(steps).toBeLessThan(MOST_STEPS);
-    },
-  );
-});
+        expect(steps).toBeLessThan(MOST_STEPS);
+      },
+    );
+  },
+);

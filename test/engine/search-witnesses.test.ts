@@ -297,9 +297,12 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   ],
 ];
 
-test.each(NOT_LINEARIZABLE)('gives the expected witness: %s', (_, history, expected) => {
-  const { witness } = judgeLinearizable(history);
-  const { operations, blame, fine, edges } = witness!;
-  const ways = edges.map(({ from, to, why }) => `${from} before ${to}: ${why}`);
-  expect({ operations, blame, fine, edges: ways }).toEqual({ fine: [], edges: [], ...expected });
-});
+test.each(NOT_LINEARIZABLE)(
+  'finds the expected minimal set of operations that shows the violation (the witness): %s',
+  (_, history, expected) => {
+    const { witness } = judgeLinearizable(history);
+    const { operations, blame, fine, edges } = witness!;
+    const ways = edges.map(({ from, to, why }) => `${from} before ${to}: ${why}`);
+    expect({ operations, blame, fine, edges: ways }).toEqual({ fine: [], edges: [], ...expected });
+  },
+);

@@ -29,9 +29,12 @@ test.each([
   [{ quorum: 'sloppy' }, 'serial-sloppy'],
   [{ 'dynamo.age': true }, 'serial-age'],
   [{ 'dynamo.darkAfter': ms(1000) }, 'serial-age'],
-])('validation rejects SERIAL combined with %j as %s', (fields, how) => {
-  expect(resolveScenario(serialRun(fields))).toMatchObject({ problem: { parameters: { how } } });
-});
+])(
+  'validation rejects the SERIAL level combined with %j, reporting the conflict %s',
+  (fields, how) => {
+    expect(resolveScenario(serialRun(fields))).toMatchObject({ problem: { parameters: { how } } });
+  },
+);
 
 test('validation rejects SERIAL for a CRDT key', () => {
   const run = serialRun();

@@ -51,9 +51,9 @@ function eventually({ at, mode = 'ap', dynamo = {}, timeline = [...during, heal]
 const NOT_YET = 'unknown: unsettled';
 const NO_REPAIR: DynamoScenarioSettings = { hintedHandoff: false, antiEntropyInterval: 0 };
 
-describe('eventual consistency is undecided', () => {
+describe('the check for eventual consistency gives no verdict', () => {
   test.each<Mode>(['cp', 'ap', 'tunable'])(
-    '%s: while missed writes are still in flight',
+    'in mode %s, while writes that a replica missed are still in flight to it',
     (mode) => {
       expect(eventually({ at: HEAL + 5, mode })).toBe(NOT_YET);
       expect(eventually({ at: HEAL + ms(20_000), mode })).toBe('ok');

@@ -138,7 +138,7 @@ test.each<[string, Kind]>([
   expect(oversold(buggy)).not.toBeNull();
 });
 
-test('under CP, the majority can sell all seats except a partitioned city’s share', () => {
+test('after a switch to CP during a partition, the majority side can sell every seat except the isolated city’s share', () => {
   const run = started(runWith('ap', 5), KINDS.shares);
   const go = (at: number, act: UntimedAction) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;
@@ -147,7 +147,8 @@ test('under CP, the majority can sell all seats except a partitioned city’s sh
   go(8000, buy('imran', 61));
   go(9000, buy('imran', 60));
   go(10_000, { kind: 'switch', service: 'seats', mode: 'ap' });
-  // Both purchases fail: back under AP and still partitioned, neither side knows how many seats are left.
+  // Both purchases fail. The service is in AP mode again but still partitioned, so neither side knows how many seats
+  // are left.
   go(12_000, buy('joseph', 1));
   go(13_000, buy('imran', 1));
   go(14_000, { kind: 'heal', fibres: around! });

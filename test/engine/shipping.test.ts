@@ -55,27 +55,28 @@ const leaders = (simulation: Simulation) =>
   ['a', 'b', 'c'].filter((_, slot) => simulation.facts(slot)?.role === 'leader');
 const applied = (simulation: Simulation, slot: number) => simulation.facts(slot)!.lastApplied;
 
-describe('a learner with a pace', () => {
+describe('a Raft learner that receives log entries at fixed intervals', () => {
   test.each([100_000, 2])(
-    'receives log entries only once per shipping interval, with a snapshot every %i entries',
+    'a non-voting replica gets log entries only once per shipping interval (with a snapshot every %i entries)',
     (snapshotAfter) => {
       const simulation = played({ ...ASYNC, snapshotAfter }, [], 3 * S);
       const shipped = applied(simulation, 0);
       simulation.runUntil(3990 * MS);
       expect(applied(simulation, 1)).toBe(shipped);
       expect(applied(simulation, 2)).toBeGreaterThan(shipped + 10);
-      // Heartbeats still tell the learner who the leader is, so it can forward requests.
+      // No request goes unanswered: between shipments of log entries, the learner still gets heartbeats, so it knows
+      // the leader and can forward requests to it.
       expect(value(simulation, 'unanswered')).toBe(0);
     },
   );
 
-  test('receives every log entry immediately if it is made a voter', () => {
+  test('receives every log entry immediately, instead of once per shipping interval, if it is made a voter', () => {
     const simulation = played({ ...ASYNC, members: ['a', 'b'] }, []);
     expect(value(simulation, 'latency', { percentile: 100 })).toBeLessThan(100);
   });
 });
 
-describe('a takeover', () => {
+describe('a forced takeover, which promotes a replica without an election', () => {
   test('loses the writes that were not yet shipped, and reports them while the old primary is still down', () => {
     const simulation = played(
       ASYNC,
@@ -94,7 +95,8 @@ describe('a takeover', () => {
   test('creates two primaries during a partition, and the old primary rolls back once it heals', () => {
     const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b'), heal(8 * S)], 7 * S);
     expect(leaders(simulation)).toEqual(['a', 'b']);
-    // Of the two primaries, the `stored` metric must read the new one, although the old one's log is longer.
+    // There are now two primaries. The `stored` metric must report the new primary's value (replica 1), even though the
+    // old primary has the longer log.
     expect(value(simulation, 'stored', { key: 'x' })).toBe(simulation.held(1, 'x')!.data);
     simulation.runUntil(12 * S);
     expect(leaders(simulation)).toEqual(['b']);
@@ -106,13 +108,13 @@ describe('a takeover', () => {
     expect(value(simulation, 'stored')).toBe(BALANCE - paid + value(simulation, 'lostWrites')!);
   });
 
-  test('serves no request until its configured delay has passed', () => {
+  test('does not let the new primary serve requests until the takeover’s `delay` has passed', () => {
     const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b', { delay: '3 s' })]);
     expect(value(simulation, 'ok', { host: 'b', from: 3 * S, to: 6900 * MS })).toBe(0);
     expect(value(simulation, 'unanswered', { host: 'b', from: 7 * S })).toBe(0);
   });
 
-  test('is overridden by a later takeover, whose primary keeps its writes', () => {
+  test('is overridden by a later takeover: the later primary keeps its writes and the earlier one loses writes', () => {
     const simulation = played(ASYNC, [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -124,7 +126,7 @@ describe('a takeover', () => {
     expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
   });
 
-  test('by the current leader drops an unreachable synchronous follower and acknowledges the waiting writes', () => {
+  test('forced on the current leader removes an unreachable follower from the voters, so that waiting writes are acknowledged', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
@@ -140,7 +142,8 @@ describe('a takeover', () => {
 
   test('by the current leader serves the requests that were queued during a leadership transfer', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
-    // The transfer's target `b` replies to the leader at 3,028 ms, then is cut off before it gets the payment.
+    // `b`, the target of the leadership transfer, replies to the leader at 3,028 ms. It is then cut off before the
+    // payment's log entry reaches it.
     const timeline = [
       transfer(3 * S, 'b'),
       asks(3025 * MS, 'a', 'pay'),
@@ -152,7 +155,7 @@ describe('a takeover', () => {
     expect(outcomes(played(raft, timeline, 4 * S, { clients }))).toEqual(['ok', 'ok']);
   });
 
-  test('causes rolled-back writes that are still reported as lost after a mode switch', () => {
+  test('rolls back writes, and they are still reported as lost after a later switch to AP', () => {
     const toAp = { kind: 'switch', at: 9 * S, service: 'main', mode: 'ap' };
     const simulation = played(
       ASYNC,
@@ -197,7 +200,7 @@ describe('a takeover', () => {
   });
 });
 
-describe('the measures of a failover', () => {
+describe('the metrics of a failover', () => {
   test('give the recovery point (RPO) and recovery time (RTO) after the primary crashes', () => {
     const timeline = [
       { kind: 'crash', at: 3500 * MS, host: 'a' },
@@ -222,7 +225,7 @@ describe('the measures of a failover', () => {
     expect(value(calm, 'longestOutage')).toBe(0);
   });
 
-  test('give a split-brain duration that matches sampling the replicas’ roles', () => {
+  test('the reported split-brain time matches the time with two leaders, sampled every 10 ms', () => {
     const pause = [
       { kind: 'pause', at: 5 * S, host: 'a' },
       { kind: 'resume', at: 6 * S, host: 'a' },
@@ -241,7 +244,7 @@ describe('the measures of a failover', () => {
   });
 
   test.each([100_000, 2])(
-    'give a follower’s replication lag, with a snapshot every %i entries',
+    'include a follower’s replication lag, when a snapshot is taken every %i log entries',
     (snapshotAfter) => {
       const simulation = played({ ...ASYNC, snapshotAfter }, [cut(3500 * MS)], 7 * S);
       const seen = simulation.held(1, 'x')!.data!;
@@ -253,12 +256,12 @@ describe('the measures of a failover', () => {
   );
 });
 
-describe('a transfer', () => {
+describe('a Raft leader’s planned transfer', () => {
   test.each([
     ['to a learner, which takes the leader’s vote', ASYNC, {}, ['b']],
     ['to a voter, under leases', { members: ['a', 'b'], reads: 'lease' }, {}, ['a', 'b']],
     ['to new voters', ASYNC, { hosts: ['b', 'c'] }, ['b', 'c']],
-  ])('of leadership %s loses no write and fails no request', (_, raft, more, voters) => {
+  ])('of leadership (%s) loses no write and fails no request', (_, raft, more, voters) => {
     const timeline = [transfer(2 * S, 'a'), transfer(4500 * MS, 'b', more)];
     const simulation = played({ ...raft, gather: 300 * MS }, timeline, 4700 * MS);
     expect(leaders(simulation)).toEqual(['b']);
@@ -281,7 +284,7 @@ describe('a transfer', () => {
   });
 });
 
-describe('local reads at a learner that is cut off at 4 s', () => {
+describe('Raft local reads at a learner (a non-voting replica) that is partitioned at 4 s', () => {
   const reads = { host: 'b', operation: 'read' };
   const local = (settings: object, more = {}) =>
     played({ ...ASYNC, reads: 'local', ...settings }, [cut(4100 * MS)], 12 * S, more);
@@ -316,17 +319,17 @@ describe('local reads at a learner that is cut off at 4 s', () => {
     expect(value(simulation, 'age')).toBeLessThan(200);
   });
 
-  test('are not used by a client with linearizable reads', () => {
+  test('are bypassed by a client that sets `linearizableReads`, so the history stays linearizable', () => {
     const clients = sites({}, []).clients.map((client) => ({ ...client, linearizableReads: true }));
     expect(value(local({}), 'staleReads')).toBeGreaterThan(0);
     expect(local({}, { clients }).measures().verdict).toBe('ok');
   });
 });
 
-describe('a session', () => {
+describe('session consistency for reads that Raft replicas serve locally', () => {
   const raft = { ...ASYNC, reads: 'local', session: true };
 
-  test('makes a read fail at an old primary once the client has written to the new one', () => {
+  test('a client with session guarantees gets a failed read from the old primary after it has written to the new one', () => {
     const timeline = [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -350,7 +353,7 @@ describe('a session', () => {
   });
 });
 
-test('a scripted client move is dropped if a strategy assigns the client to a service without the target host', () => {
+test('a scripted move of a client to another host is dropped if a strategy puts the client on a service lacking that host', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -367,7 +370,7 @@ test('a scripted client move is dropped if a strategy assigns the client to a se
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('at a learner, reads of another client’s writes are stale only without session guarantees', () => {
+test('a client at a learner can miss another client’s writes, but not when session guarantees are on', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],

@@ -34,7 +34,8 @@ test('a run’s mode and settings override its strategy, whatever their order', 
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
   expect(boardsOf([own, choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
-  // `asShipped` does not override values that a strategy sets.
+  // The `asShipped` setting applies upstream defaults (etcd, Cassandra, Dynamo) only to unset options, so it must not
+  // override the values that the strategy sets.
   const shipped = [{ path: 'asShipped', value: true }, choose('say-how-old')];
   expect(boardsOf(shipped).dynamo).toMatchObject({ age: true, darkAfter: 10_000_000 });
 });

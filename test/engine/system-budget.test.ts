@@ -1,4 +1,7 @@
-/** Bounds the work of validating a case study, measured by how many scenarios get resolved. */
+/**
+ * Tests that validating a case study does a limited amount of work. The work is measured as the number of scenarios
+ * that validation resolves.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { fileOf, systemOf } from '../../src/engine/systems/carried.ts';
@@ -8,7 +11,10 @@ import { SetupResolver } from '../../src/engine/systems/setup-resolver.ts';
 beforeEach(() => void vi.spyOn(SetupResolver.prototype, 'resolve'));
 afterEach(() => vi.restoreAllMocks());
 
-/** Counts cache misses in scenario resolution, by the number of distinct objects returned. */
+/**
+ * Counts how many scenarios `SetupResolver.resolve` actually built. A cached scenario is returned as the same object,
+ * so this is the number of distinct objects returned.
+ */
 function resolutions(): number {
   const { results } = vi.mocked(SetupResolver.prototype).resolve.mock;
   return new Set(results.filter(({ type }) => type === 'return').map(({ value }) => value)).size;
@@ -23,12 +29,12 @@ const triesOf = (action: (step: number) => object) =>
   }));
 const switching = triesOf((step) => ({ kind: 'mode', mode: step % 2 ? 'cp' : 'ap' }));
 
-test('validating 1,024 demo steps that alternate between two modes resolves each distinct scenario only once', () => {
+test('validating 1,024 demo steps that alternate between two modes builds each distinct scenario only once', () => {
   expect(systemOf({ ...mumbai, system: { tries: switching } })?.record.tries).toHaveLength(16);
   expect(resolutions()).toBe(3);
 });
 
-test('dropping an invalid demo from a case study resolves no scenario a second time', () => {
+test('validation still resolves each distinct scenario only once when it has to drop an invalid demo', () => {
   const tries = switching.with(0, { ...switching[0]!, host: 'nowhere' } as (typeof switching)[0]);
   expect(systemOf({ ...mumbai, system: { tries } })?.record.tries).toHaveLength(15);
   expect(resolutions()).toBe(3);

@@ -86,10 +86,10 @@ const placeholdersOf = (text: SystemText) =>
     ]),
   );
 
-describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+describe.each(BUILT_IN_SYSTEMS)('the built-in case study $scenario.name', (system) => {
   const { name } = system.scenario;
 
-  test('is plain JSON', () => {
+  test('the case study is plain JSON: it is unchanged by a round trip through JSON.stringify', () => {
     expect(JSON.parse(JSON.stringify(system))).toStrictEqual(system);
   });
 
@@ -105,7 +105,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
     },
   );
 
-  test('has no dangling references', async () => {
+  test('the case study refers to nothing that is undefined, such as a missing text or metric', async () => {
     expect(missingIn(system, await loadText(name, 'en'))).toEqual([]);
   });
 
@@ -115,7 +115,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   });
 });
 
-test('the reference check detects deliberately dangling references', async () => {
+test('the check of a case study’s references reports hosts, keys, metrics and texts that do not exist', async () => {
   const planted: Try = {
     id: 'wait',
     from: 0,
@@ -154,7 +154,7 @@ test('the released scenarios keep the indices that shared links refer to', () =>
   ]);
 });
 
-describe('the closing text of a run', () => {
+describe('the message shown at the end of a case study’s run', () => {
   const endings = [
     { if: [['n', '>=', 2]], say: 'many', continues: true },
     { if: [['n', '>=', 1]], say: 'some' },
@@ -173,7 +173,7 @@ describe('the closing text of a run', () => {
     [1, ['some']],
     [2, ['many', 'some']],
   ])(
-    'is the first whose condition holds, plus later matches if it sets `continues`: %s',
+    'is the first ending whose condition holds, followed by the next match if that ending sets `continues` (n = %s)',
     (n, keys) => {
       expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
     },

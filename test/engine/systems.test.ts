@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
 
-test('a case study’s expected range tolerates three outliers in 100 runs, but an exact expected value none', () => {
+test('an expected result given as a range tolerates 3 outliers in 100 runs, but one given as an exact value tolerates none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -61,7 +61,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
     .filter(([name]) => few?.includes(name) ?? true);
 
   test.each(setups)(
-    'has its metrics within their expected ranges in the run %s @prove',
+    'measures every metric within its expected range in the run %s @prove',
     (_, setup) => {
       const values = measureClaims(system, setup, 7);
       expect(values.size).toBeGreaterThan(0);
@@ -73,7 +73,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   );
 });
 
-test('a case study’s claim fails if the state that should trigger its fault never occurs', () => {
+test('a case study’s expected result is reported as failed if the condition that triggers its fault never occurs', () => {
   // The fault waits for a two-phase commit to be prepared, which never happens without the claim's strategy.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
@@ -84,7 +84,7 @@ test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
 ])(
-  'the public API’s version of the case study %s measures the same values in its run %s',
+  'the case study %s as exported by the public API gives the same metrics as the internal one, in the run %s',
   (name, run) => {
     const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
     const [{ runs, claims, unmeasured }, system] = [

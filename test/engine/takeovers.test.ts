@@ -25,7 +25,7 @@ describe.each([
   ['a clock a minute ahead at b', { b: 60 * S }],
   ['a clock a minute ahead at c', { c: 60 * S }],
   ['clocks a minute behind', { b: -60 * S, c: -60 * S }],
-])('with %s', (_, offsets: Record<string, number>) => {
+])('Raft takeovers with %s', (_, offsets: Record<string, number>) => {
   function under(rules: object[], timeline: object[]): Simulation {
     const { hosts, services, ...rest } = sites(ASYNC, timeline);
     const scenario = {
@@ -51,7 +51,7 @@ describe.each([
     [S, 2 * S],
     [2 * S, S],
   ])(
-    'of two automatic takeovers made unaware of each other, the host listed later wins (%#)',
+    'if two hosts take over automatically without knowing of each other, the one listed later wins (case %#)',
     (b, c) => {
       expect(leaders(under([failover('b', b), failover('c', c)], apart))).toEqual(['c']);
     },
@@ -78,7 +78,7 @@ describe.each([
   });
 });
 
-describe('a takeover of a service that a flow calls', () => {
+describe('a failover of a service that a multi-step payment calls', () => {
   const flow = {
     request: 'pay',
     calls: { debit: { act: 'take', service: 'main' } },
@@ -89,7 +89,10 @@ describe('a takeover of a service that a flow calls', () => {
       bounced: { reply: 'insufficient' },
     },
   };
-  /** The payment coordinator shares host `a` with the old primary, so it keeps calling it during the partition. */
+  /**
+   * Builds a scenario in which `b` takes over from the partitioned primary `a`. The payment coordinator (`shop`) also
+   * runs on host `a`, so it keeps calling the old primary during the partition.
+   */
   function shop(snapshotAfter: number) {
     const { services, clients, ...rest } = sites({ ...ASYNC, snapshotAfter }, [
       { kind: 'cut', at: 2 * S, fibres: ['a-b', 'a-c'] },
@@ -117,7 +120,7 @@ describe('a takeover of a service that a flow calls', () => {
   }
 
   test.each([100_000, 4])(
-    'reports as lost the payments whose debit the new primary lacks, with a snapshot every %i entries @prove',
+    'reports a payment as lost if the new primary lacks its debit (snapshot every %i log entries) @prove',
     (snapshotAfter) => {
       const simulation = played(shop(snapshotAfter), 2900 * MS);
       expect(simulation.measures().lostWrites).toEqual([]);
@@ -131,7 +134,7 @@ describe('a takeover of a service that a flow calls', () => {
     },
   );
 
-  test('reports debits that the new primary lacks as not applied, even while the old primary still serves', () => {
+  test('the `notApplied` filter finds the debits that the new primary lacks, even while the old primary still serves requests', () => {
     const simulation = played(shop(100_000), 3900 * MS);
     const { operations } = evaluate({ measure: 'ok', notApplied: ['debit'] }, simulation);
     expect(operations).toEqual(missingFromBooks(simulation));

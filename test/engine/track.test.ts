@@ -10,7 +10,7 @@ import { SECOND } from './runs.ts';
 const { scenario } = DELIVERY;
 const track = DELIVERY.track!;
 
-describe('measures of the values that reads returned', () => {
+describe('metrics of how a value changes across one client’s reads', () => {
   const run = createSimulation(runOf(DELIVERY, { variant: 'partition' }, 1), { chronicle: false });
   run.runUntil(115 * SECOND);
   const client = track.watcher;
@@ -24,7 +24,7 @@ describe('measures of the values that reads returned', () => {
     ['largestRise', 1],
     ['largestDrop', -1],
   ] as const)(
-    '%s is the largest change between consecutive reads, and cites the later read',
+    'the measure %s is the largest change between two consecutive reads, and identifies the later of the two',
     (measure, sign) => {
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);
@@ -42,7 +42,7 @@ describe('measures of the values that reads returned', () => {
   });
 
   test.each([50, 100])(
-    'valueAge at percentile %i is measured from the write whose value was read',
+    'valueAge at percentile %i is the time from the start of a write to the end of a read that returned its value',
     (percentile) => {
       const writtenAt = (data: number): number =>
         run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)
@@ -58,7 +58,7 @@ describe('measures of the values that reads returned', () => {
     },
   );
 
-  test('ignore changes between different clients’ reads, and give a null valueAge for a client without reads', () => {
+  test('`largestDrop` never compares reads by different clients, and `valueAge` is null for a client that made no reads', () => {
     expect(evaluate({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
     expect(
       evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,
@@ -66,8 +66,8 @@ describe('measures of the values that reads returned', () => {
   });
 });
 
-describe('a track', () => {
-  test('gives a position that advances at the configured speed and stops at the end of the route', () => {
+describe('a track: the route along which a client moves', () => {
+  test('the position of a moving client advances at the configured speed and stops at the end of its route', () => {
     const length = trackLength(track, scenario);
     expect(length / 1000).toBeCloseTo(6.4, 1);
     expect(trackPosition(track, scenario, 36_000)).toBe(2900 + 250);
@@ -82,9 +82,12 @@ describe('a track', () => {
     [{ fromSite: 'worli' }, ['track.fromSite unknown-reference']],
     [{ toSite: 'bkc' }, ['track.toSite duplicate']],
     [{ speed: 0 }, ['track.speed out-of-range']],
-  ])('with the fields %j gives the validation problems %j', (change, expected) => {
-    const file = writtenSystem({ ...DELIVERY, track: { ...track, ...change } });
-    const { problems } = judgeSystem(file, false);
-    expect(problems.map(({ path, kind }) => `${path} ${kind}`)).toEqual(expected);
-  });
+  ])(
+    'settings for tracking a moving client with the fields %j give the validation problems %j',
+    (change, expected) => {
+      const file = writtenSystem({ ...DELIVERY, track: { ...track, ...change } });
+      const { problems } = judgeSystem(file, false);
+      expect(problems.map(({ path, kind }) => `${path} ${kind}`)).toEqual(expected);
+    },
+  );
 });

@@ -17,7 +17,7 @@ const waited = ({ simulation }: ReturnType<typeof reported>): number[] =>
     ({ invokedAt, finishedAt }) => Math.round((finishedAt - invokedAt) / 1e5) / 10,
   );
 
-test('a follower with a live leader ignores vote requests from a node that has lost contact with it', () => {
+test('a follower that still hears from its leader ignores vote requests from a node that is cut off from that leader', () => {
   const acts = [isolation('block', 2500, 'west', ['north']), ...steadily('east')];
   const shipped = reported(raft({ preVote: false }), acts, SHIPPED).report;
   expect(shipped.availability.overall).toBe(1);
@@ -29,7 +29,7 @@ test('a follower with a live leader ignores vote requests from a node that has l
 test.each([
   [3000, 1],
   [600, 0],
-])('a leader whose disk syncs take %i ms is replaced %i times', (sync, replaced) => {
+])('a leader whose disk syncs take %i ms causes %i changes of leader', (sync, replaced) => {
   const slow: Intervention = {
     kind: 'set',
     at: ms(2500),
@@ -43,9 +43,9 @@ test.each([
   expect(consistency.linearizable).toBe('ok');
 });
 
-describe('with etcd’s defaults, a request without a leader', () => {
+describe('with etcd’s defaults, a request sent to a replica that cannot reach a leader', () => {
   test.each(['west', 'north'])(
-    'waits 7 s at %s, whether or not it was already forwarded',
+    'waits 7 s at host %s before giving up, whether or not it had been forwarded to the old leader',
     (host) => {
       const acts = [isolation('block', 3000, host), pays(3100, host, 5), reads(11_000, host)];
       const run = reported(raft(), acts, SHIPPED);
@@ -110,16 +110,19 @@ describe('leadership metrics', () => {
     { kind: 'crash', at: ms(4000), host: 'north' },
     { kind: 'pause', at: ms(4000), host: 'north' },
     isolation('block', 4000, 'north'),
-  ])('count the time from a $kind of the leader to the next election', (fault) => {
-    const { simulation, report } = reported(raft(), [fault]);
-    const elected = simulation.notes.findLast(({ note }) => note.kind === 'became-leader')!.time;
-    expect(report.metrics).toMatchObject({
-      'raft.leaderChanges': 1,
-      'raft.leaderlessMs': (elected - fault.at) / 1000,
-    });
-  });
+  ])(
+    'report the time without a leader, from a fault on the leader ($kind) until the next election',
+    (fault) => {
+      const { simulation, report } = reported(raft(), [fault]);
+      const elected = simulation.notes.findLast(({ note }) => note.kind === 'became-leader')!.time;
+      expect(report.metrics).toMatchObject({
+        'raft.leaderChanges': 1,
+        'raft.leaderlessMs': (elected - fault.at) / 1000,
+      });
+    },
+  );
 
-  test('count time without a leader until the run ends or switches to AP', () => {
+  test('count the time without a leader, up to the end of the run or a switch to AP', () => {
     const apart = [isolation('block', 4000, 'north'), isolation('block', 4000, 'east')];
     expect(metricsOf(apart)).toMatchObject({
       'raft.leaderChanges': 0,

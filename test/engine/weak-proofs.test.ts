@@ -127,14 +127,17 @@ const CASES: readonly (readonly [
   ],
 ];
 
-test.each(CASES)('gives the expected cycle for %s', (_, history, model, blame, cycle, support) => {
-  const proof = modelReportOfRecorded(history)!.rungs[model].proof!;
-  expect(proof).toMatchObject({ kind: 'cycle', blame });
-  expect([proof.cycle.map(describeEdge), proof.support.map(describeEdge)]).toEqual([
-    cycle,
-    support,
-  ]);
-});
+test.each(CASES)(
+  'the proof of a violation is the expected dependency cycle: %s',
+  (_, history, model, blame, cycle, support) => {
+    const proof = modelReportOfRecorded(history)!.rungs[model].proof!;
+    expect(proof).toMatchObject({ kind: 'cycle', blame });
+    expect([proof.cycle.map(describeEdge), proof.support.map(describeEdge)]).toEqual([
+      cycle,
+      support,
+    ]);
+  },
+);
 
 test('a transaction that reads 1, 2, then 1 again violates read committed and is blamed', () => {
   // prettier-ignore
@@ -143,20 +146,21 @@ test('a transaction that reads 1, 2, then 1 again violates read committed and is
   expect(rc).toMatchObject({ verdict: 'violated', proof: { operations: [0, 1, 2], blame: 0 } });
 });
 
-test('a real-time proof includes the write that the conflicting updates read from', () => {
+test('the proof that two updates conflict in real time includes the write that both of them read', () => {
   const { records } = imported(litmus('A w x 1\nA u x 1 2\nB u x 1 3'))!;
   const proof = new WeakModels(transactionsOfRecords(records)).proofInTime([1, 2]);
   expect(proof).toMatchObject({ kind: 'cycle', operations: [0, 1, 2], blame: 2 });
 });
 
-test('reading from an operation that later failed gives a thin-air proof', () => {
+test('a read of a value whose write later failed is proved invalid as a read of a never-written value (`thin-air`)', () => {
   const rungsWhere = (history: RecordedHistory, refused: number) => {
     const { records } = imported(history)!;
     return modelReportOf(
       records.map((one, at) => (at === refused ? { ...one, outcome: 'failed' as const } : one)),
     ).rungs;
   };
-  // The test marks the write of 1 as failed, so the operation that read 1 has no valid source.
+  // The history's first operation (the `cas` that writes 1) is marked as failed below. The update that read 1 then saw
+  // a value that nobody wrote, which is a thin-air read.
   const fork = drawn('update-register', 0)`
     [------]  cas [0, 1]
      [-]      update 2 → [1, 2]

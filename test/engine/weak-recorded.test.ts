@@ -61,7 +61,7 @@ test.runIf(existsSync(file)).each([
 );
 
 test.runIf(existsSync(file))(
-  'read committed, read atomic and causal verdicts match causal.jsonl',
+  'the read committed, read atomic and causal checkers give the expected verdicts for the histories in causal.jsonl',
   () => {
     const lines = readFileSync(file, 'utf8')
       .trim()

@@ -64,7 +64,10 @@ const NASTY: readonly unknown[] = [
 
 type Holder = Record<string, unknown>;
 
-/** Picks a random object or array in the data and one of its keys, descending further 80% of the time. */
+/**
+ * Picks a random spot in nested data: an object or array, and one of its keys. It starts at the root and, at each
+ * level, goes one level deeper with a probability of 80%.
+ */
 function somewhere(data: unknown, dice: Dice): readonly [holder: Holder, name: string] | null {
   let found: readonly [Holder, string] | null = null;
   for (let at = data; typeof at === 'object' && at !== null;) {

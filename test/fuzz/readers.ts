@@ -105,7 +105,10 @@ const links: Reader = {
   answer: (text, dice) => answerOf(openFragment(text), dice),
 };
 
-/** The work limit assumes small files, so drop `upi-evening` and most of `paytm`'s background clients. */
+/**
+ * The fuzzer limits the work that reading one input may take, and that limit assumes small files. So leave out the
+ * large `upi-evening` scenario and most of the `paytm` scenario's background clients.
+ */
 const SMALL_SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((builtIn) =>
   builtIn.name === 'paytm'
     ? {
@@ -133,7 +136,10 @@ const SYSTEMS = await Promise.all(
   ),
 );
 
-/** Parses each corrupted case study as a file (rejected on any error) and in a link (bad parts dropped). */
+/**
+ * Fuzzes the case study parser. Each corrupted input is read twice: as a file, where any error rejects it, and as part
+ * of a share link, where invalid parts are dropped.
+ */
 const systems: Reader = {
   damaged: (dice) => {
     const file = dice.oneOf(SYSTEMS);

@@ -1,6 +1,6 @@
 /**
- * One fuzzing process: `node share.mjs READER FROM TO MEASURED` tries that seed range and prints JSON. Work is counted,
- * with V8's coverage counters, for the first `MEASURED` inputs.
+ * One fuzzing process: `node share.mjs READER FROM TO MEASURED` feeds the parser `READER` one input per seed in that
+ * range and prints JSON. For the first `MEASURED` inputs it also measures the work, with V8's coverage counters.
  */
 import { Session } from 'node:inspector/promises';
 import { Dice } from '../../src/engine/swarm/dice.ts';

@@ -143,7 +143,7 @@ describe('an invalid history file is rejected with its line and reason', () => {
   });
 });
 
-describe('an unreadable line', () => {
+describe('an unreadable line in a history file', () => {
   test('is reported without affecting the file’s other histories', () => {
     const good = json([0, 'invoke', 'read', null]);
     const records = read([good, good.slice(0, 20), good].join('\n'));
@@ -192,7 +192,7 @@ describe('the streaming reader rejects oversized input', () => {
     expect(problemOf(records[0])).toMatchObject({ kind, line: 1 });
   });
 
-  test('more events than one history may have @prove', () => {
+  test('a history with more events than the limit allows @prove', () => {
     const event = '[0 :invoke :read nil]\n[0 :ok :read 1]\n';
     const records = readLong('', event, (RECORD_LIMITS.events / 2 + 1) * event.length);
     expect(problemOf(records[0])).toMatchObject({

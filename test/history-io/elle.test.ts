@@ -13,7 +13,7 @@ const completed = (...transactions: string[]): string =>
     })
     .join('');
 
-describe('Elle’s short forms', () => {
+describe('the abbreviated transaction syntax that Jepsen’s Elle checker allows', () => {
   test('accepts a missing :f, a read without a value, and nil for an empty transaction', () => {
     const text = [
       '{:process 0, :type :invoke, :value [[:append :x 4]]}',
@@ -29,17 +29,20 @@ describe('Elle’s short forms', () => {
   test.each([
     ['[:append :x 4]', '[:r :x nil]'],
     ['[:w :x 4] [:w :y 4]', '[:r :x nil]'],
-  ])('without invocations, only process order is checked: %s', (write, stale) => {
-    const by = (reader: number) => edn(`0 ok txn [${write}]`, `${reader} ok txn [${stale}]`);
-    expect(judged(by(1))).toMatchObject({
-      judgement: { verdict: 'ok' },
-      isolation: { holds: 'strong-session-serializable' },
-      warnings: [{ kind: 'no-invocations' }],
-    });
-    expect(namesOf(by(0))).toEqual(['G-single-process']);
-  });
+  ])(
+    'a history with no invocation events is checked by process order only, not by real time: %s',
+    (write, stale) => {
+      const by = (reader: number) => edn(`0 ok txn [${write}]`, `${reader} ok txn [${stale}]`);
+      expect(judged(by(1))).toMatchObject({
+        judgement: { verdict: 'ok' },
+        isolation: { holds: 'strong-session-serializable' },
+        warnings: [{ kind: 'no-invocations' }],
+      });
+      expect(namesOf(by(0))).toEqual(['G-single-process']);
+    },
+  );
 
-  test('a history that lacks only its first invocation is rejected', () => {
+  test('a history is rejected if it has invocations but its first completion has none', () => {
     const text = edn('0 ok txn [[:w 1 1]]', '0 invoke txn [[:w 1 2]]');
     expect(read(text)).toMatchObject([{ problem: { kind: 'completes-nothing', line: 1 } }]);
   });
@@ -89,9 +92,12 @@ test.each([
     ['thin-air', 'lost-update', 'G2-item'],
     ['[:r :p 6] [:w :p 7]', '[:r :p 6] [:w :p 8]'],
   ],
-])('reports exactly the anomalies %j', (names, transactions) => {
-  expect(namesOf(completed(...transactions))).toEqual(names);
-});
+])(
+  'the checker reports exactly the anomalies %j for a history built to contain them',
+  (names, transactions) => {
+    expect(namesOf(completed(...transactions))).toEqual(names);
+  },
+);
 
 test('a stale read that is part of many dependency cycles is explained by the shortest one', () => {
   const chain = Array.from({ length: 200 }, (_, at) => [

@@ -38,14 +38,17 @@ describe('the explanation of a violation', () => {
     ]);
   });
 
-  it.each(all)('has the same sentences in %s, in that language’s script', (language, own) => {
-    const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
-    expect(first).toContain('read → 0');
-    expect(reason).toMatch(/A.*B.*B.*A.*A.*B.*/);
-    expect(fine).toContain('1');
-    const script = language === 'hi' ? /[ऀ-ॿ]/ : /^[^ऀ-ॿ]*$/;
-    expect(reason).toMatch(script);
-  });
+  it.each(all)(
+    'is translated into language %s sentence by sentence, using that language’s script',
+    (language, own) => {
+      const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
+      expect(first).toContain('read → 0');
+      expect(reason).toMatch(/A.*B.*B.*A.*A.*B.*/);
+      expect(fine).toContain('1');
+      const script = language === 'hi' ? /[ऀ-ॿ]/ : /^[^ऀ-ॿ]*$/;
+      expect(reason).toMatch(script);
+    },
+  );
 
   it('includes the intermediate operations of a longer cycle', () => {
     const four = operations(
@@ -99,7 +102,7 @@ describe('the explanation of a violation without a cycle', () => {
     ).toContain('A saw what B would have written, but B was refused.');
   });
 
-  it('says that nothing explains a thin-air read, and suggests a valid value', () => {
+  it('for a read of a value that nobody wrote, says that nothing explains it, and suggests a valid value', () => {
     expect(explanationOf(...didRead(1, 7))).toContain(
       'Nothing that was done before A ended explains its answer. A could rightly have answered 0.',
     );
@@ -148,7 +151,7 @@ describe('the causal consistency check', () => {
   });
 });
 
-describe('history explanation catalogues', () => {
+describe('the translated messages that explain a history’s violation', () => {
   const leaves = (node: unknown, path = ''): string[] =>
     typeof node === 'object' && node !== null
       ? Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`))

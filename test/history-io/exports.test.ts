@@ -110,7 +110,7 @@ test('exported sequential UPI payments are not reported as lost updates', () => 
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('payment orders that the bank updates internally are not reported as thin-air reads @prove', () => {
+test('a read of a payment order that the bank itself updated is not reported as a read of a never-written value @prove', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

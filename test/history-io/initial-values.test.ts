@@ -45,7 +45,7 @@ function record(init: number, acts: readonly ClientStep[]): unknown[] {
   return rows;
 }
 
-test('a linearizable register history passes with any undeclared initial value', () => {
+test('a linearizable register history passes the check even if its file does not declare the initial value', () => {
   const value = fc.nat(3);
   const act = fc.tuple(
     fc.nat(2),
@@ -77,7 +77,7 @@ test('the initial value is inferred only from reads that precede every write', (
   });
 });
 
-describe('initial value inference', () => {
+describe('inference of a key’s initial value from a history', () => {
   const verdictOf = (...events: string[]): string => judgedText(edn(...events)).judgement.verdict;
   const reads = (key: string, value: string): string[] => [
     `7 invoke read ["${key}" nil]`,
@@ -95,7 +95,7 @@ describe('initial value inference', () => {
     expect(verdictOf(...table)).toBe('violated');
   });
 
-  test('accepts a shared initial value that is also written to one key later', () => {
+  test('accepts that all keys start with the same value, even if that value is later also written to one of them', () => {
     expect(verdictOf(...reads('tea', '0'), ...writes('tea', 0), ...reads('rice', '0'))).toBe('ok');
   });
 
@@ -111,7 +111,7 @@ describe('initial value inference', () => {
     expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
   });
 
-  test('warns when the result depends on rejecting an initial value that was written to another key', () => {
+  test('warns if a violation would vanish had the key started with a value that was written only to another key', () => {
     const mixed = [...writes('tea', 6), ...reads('rice', '6')];
     expect(verdictAndWarnings(mixed)).toEqual(['violated', 'initial-rejected']);
     expect(verdictAndWarnings(mixed, { init: 6 })).toEqual(['ok']);
@@ -143,10 +143,13 @@ describe('initial value inference', () => {
       error,
       ['7 invoke read ["tea" nil]', `7 fail read ["tea" nil], :error ${error}`],
     ]),
-  ] as [string, string[]][])('does not apply to a key first seen as absent: %s', (_, absent) => {
-    expect(verdictOf(...reads('tea', '4'))).toBe('ok');
-    expect(verdictOf(...absent, ...reads('tea', '4'))).toBe('violated');
-  });
+  ] as [string, string[]][])(
+    'does not apply to a key that was first reported as absent (reported by: %s)',
+    (_, absent) => {
+      expect(verdictOf(...reads('tea', '4'))).toBe('ok');
+      expect(verdictOf(...absent, ...reads('tea', '4'))).toBe('violated');
+    },
+  );
 });
 
 describe('a bank history with many transfers pending at its first read', () => {
@@ -174,7 +177,7 @@ describe('a bank history with many transfers pending at its first read', () => {
   test.each([
     ['{:a 37, :b 60}', ['total']],
     ['{:a 96, :b 4}', []],
-  ])('is violated by a later read of %s', (last, kinds) => {
+  ])('is reported as a violation if a later read returns the balances %s', (last, kinds) => {
     const { judgement, breaches } = bank(last);
     expect([judgement.verdict, breaches.map(({ kind }) => kind)]).toEqual(['violated', kinds]);
   });

@@ -16,7 +16,7 @@ const reads = (process: number, value: string | number): string[] => done(proces
 const final = (process: number, value: string | number): string[] =>
   reads(process, `${value}, :final? true`);
 
-test('a Maelstrom history’s keys are recognised from a CAS or a transaction, even without any read', () => {
+test('a Maelstrom history’s [key value] pairs are detected from a compare-and-set or a transaction, even with no reads', () => {
   const keyed = (key: number) =>
     edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
   expect(judged(keyed(8)).judgement.verdict).toBe('ok');
@@ -33,7 +33,7 @@ test.each([
   ],
   ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
 ])(
-  'gives the warning %s, with the verdict ok, for an anomaly that Jepsen’s model ignores',
+  'an anomaly that Jepsen’s model ignores keeps the verdict ok but raises the warning %s',
   (kind, events) => {
     const text = edn(
       ...done(0, 'write', '[8 1]'),
@@ -135,7 +135,7 @@ const COUNTERS: readonly Case[] = [
 describe.each([
   ['eventual-set', SETS],
   ['eventual-counter', COUNTERS],
-] as const)('%s', (model, cases) => {
+] as const)('checking Maelstrom histories against the model %s', (model, cases) => {
   test.each(cases)('gives the expected verdict and warnings: %s', (_, events, expected) => {
     const record = judged(edn(...events.flat()), { model });
     const { judgement, explanation, warnings } = record;
@@ -148,7 +148,7 @@ describe.each([
     }
   });
 
-  test('is suggested as the model only for a history that converges but is not linearizable', () => {
+  test('the report suggests this `--model` only for a history that converges but is not linearizable', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);
@@ -172,12 +172,15 @@ test.each([
     [...done(9, 'write', '[8 1]', 'info'), '2 invoke read [8 nil]', '2 ok read [8 1]'],
   ],
   ['absent-after-write', [...done(9, 'write', '[8 1]', 'info'), ...done(2, 'cas', '[8 [1 2]]')]],
-])('warns %s when a key vanishes after a write of unknown outcome', (kind, events) => {
-  const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
-  const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);
-  expect(kinds(...events, ...absent)).toContain(kind);
-  expect(kinds(absent[0]!, ...events, absent[1]!)).not.toContain(kind);
-});
+])(
+  'gives the warning %s if a key is read as missing after another operation has seen that it exists',
+  (kind, events) => {
+    const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
+    const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);
+    expect(kinds(...events, ...absent)).toContain(kind);
+    expect(kinds(absent[0]!, ...events, absent[1]!)).not.toContain(kind);
+  },
+);
 
 test('a Maelstrom broadcast workload is checked as an eventually consistent set', () => {
   const text = edn(...done(0, 'broadcast', 3), ...reads(1, 'nil'), ...reads(1, '[3]'));

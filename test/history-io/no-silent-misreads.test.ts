@@ -116,7 +116,7 @@ const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
 ];
 
 test.each(FORMATS)(
-  '%s: an unusual status gives the right verdict, a rejection or a warning @prove',
+  'in the format %s, a reply with an unusual status leads to the right verdict, a rejected file or a warning @prove',
   (name, changes, write) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 120, size: 'max' });
     const found = new Set<string>();
@@ -137,7 +137,8 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // The importer ignores status fields in Porcupine's `Input`, so those cases expect only a warning.
+    // Formats whose name ends in `Input` put the status field in a Porcupine operation's input, which the importer does
+    // not read. They are therefore expected to give only a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

@@ -5,7 +5,7 @@ import type { Row } from '../property/history-rows.ts';
 
 const events = (...rows: readonly Row[]) => eventsOfRows(rows);
 
-describe('Jepsen’s EDN', () => {
+describe('reading histories in Jepsen’s EDN format', () => {
   const OPERATIONS = `{:type :invoke, :f :write, :value 3, :process 0, :time 3291485317, :index 0}
 {:type :info, :f :start, :process :nemesis, :time 3291485318, :value "Cut off [:n3 #[:n4]]", :index 1}
 {:type :invoke, :f :cas, :value [3 4], :process 1, :time 3291485319, :index 2}
@@ -42,7 +42,7 @@ describe('Jepsen’s EDN', () => {
     expect(history).toEqual({ id: 'file', model: 'cas-jepsen', init: null, events: EVENTS });
   });
 
-  test('independent keys are split from values, and an error in place of a value is tolerated', () => {
+  test('[key value] pairs are split into key and value, and a reply may carry an error instead of such a pair', () => {
     const text = `
       {:process 0, :type :invoke, :f :read, :value [7 nil]}
       {:process 1, :type :invoke, :f :cas, :value ["x" [1 2]]}
@@ -93,8 +93,8 @@ describe('Jepsen’s EDN', () => {
   });
 });
 
-describe('a Jepsen text log', () => {
-  test('in Porcupine’s form is parsed with the cas-strict model', () => {
+describe('reading a history in Jepsen’s text log format', () => {
+  test('in Porcupine’s format gets the `cas-strict` model, in which a failed compare-and-set implies a mismatch', () => {
     const text = `INFO  jepsen.util - 0\t:invoke\t:read\tnil
 INFO  jepsen.util - 1\t:invoke\t:cas\t[1 0]
 INFO  jepsen.util - :nemesis\t:info\t:start\t"Cut off {:n1 #{:n2}}"
@@ -115,7 +115,7 @@ INFO  jepsen.util - 1\t:info\t:cas\t:timed-out
   });
 });
 
-describe('JSON lines', () => {
+describe('reading histories in the JSON Lines format', () => {
   test('parses one history per line, each with its own model and initial value', () => {
     const lines = [
       '{"id":"a","model":"cas-register","init":0,"events":[[0,"invoke","read",null],[0,"ok","read",0]]}',
@@ -144,13 +144,13 @@ describe('JSON lines', () => {
     );
   });
 
-  test('a requested model overrides the line’s own', () => {
+  test('a data model passed as an option overrides the model that the JSON line names', () => {
     const text = '{"model":"register","events":[[0,"invoke","write",1]]}';
     expect(readOne(text, { model: 'cas-strict' }).model).toBe('cas-strict');
   });
 });
 
-describe('inference from a history’s operations', () => {
+describe('inferring the model and initial value from a history’s operations', () => {
   const invokeRow = (f: string, value: unknown): string =>
     `[0,"invoke","${f}",${JSON.stringify(value)}]`;
   const okRow = (f: string, value: unknown): string => `[0,"ok","${f}",${JSON.stringify(value)}]`;

@@ -1,4 +1,7 @@
-/** Exports recorded histories without model or initial value; inferring both must keep every verdict. */
+/**
+ * Tests that recorded histories keep their verdicts when they are exported without their model and initial value, so
+ * that the importer has to infer both.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RecordedHistory } from '../../src/engine/index.ts';
@@ -33,7 +36,7 @@ test.runIf(isThere).each([
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
 ])(
-  '%s gives the same first violating events when rewritten in its original file format',
+  'the histories in %s give the same first violating events after conversion back to their original file format',
   (name, write) => {
     const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
     const verdicts = lines.map((line) => {

@@ -36,7 +36,7 @@ const verdictAndWarnings = (text: string): readonly string[] => {
 describe.each([
   ['operations', operations],
   ['events', events],
-])('Porcupine %s', (_, write) => {
+])('importing a Porcupine history written as %s', (_, write) => {
   test.each([
     [{ Err: 'OK' }, 'violated', 'ok'],
     [{ Err: '' }, 'violated', 'ok'],
@@ -51,7 +51,7 @@ describe.each([
     [{ Err: 'ErrMaybe' }, 'ok', 'ok'],
     [{ Ok: false, Error: 'context deadline exceeded' }, 'ok', 'ok'],
   ])(
-    'after a put that returns %j, reading the old value is %s and the new one %s',
+    'after a put that returns %j, a read of the old value has the verdict %s and a read of the new value %s',
     (output, old, fresh) => {
       const reading = (Value: string) =>
         verdictAndWarnings(write(put('a'), put('b', output), get({ Value })));
@@ -104,7 +104,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'an ambiguous get that returns %j gives the verdict unknown only if it could change the result',
+    'a get whose output %j is ambiguous makes the verdict "unknown" only if the verdict depends on that get',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);
@@ -155,7 +155,7 @@ test.each([
   expect(record?.kind === 'broken' && recordProblemText(en, record.problem)).toContain(message);
 });
 
-test('verdicts for MIT 6.5840’s versioned store match brute force @prove', () => {
+test('for histories of the versioned key-value store from MIT’s course 6.5840, the checker agrees with a brute-force search @prove', () => {
   const step = fc.record({
     isPut: fc.boolean(),
     value: fc.constantFrom('a', 'b'),

@@ -17,9 +17,9 @@ test('each key can have a different inferred initial value', () => {
   });
 });
 
-describe('a value written only by a failed write', () => {
+describe('a history that reads a value whose only write failed', () => {
   const text = edn('0 invoke write 3', '0 fail write 3', '1 invoke read nil', '1 ok read 3');
-  test('is not inferred as the initial value, and the assumed one is reported', () => {
+  test('is not inferred as the initial value, and the result says which initial value was assumed instead', () => {
     const { judgement, assumed } = judged(text);
     expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
   });
@@ -71,7 +71,7 @@ const EVENTS = [
   '1\t:ok\t:read\t4',
 ];
 
-describe('a text log', () => {
+describe('importing a history from a plain-text log', () => {
   const dated = EVENTS.map(
     (event) => `INFO [2026-01-05 09:00:00,100] jepsen worker - jepsen.util ${event}`,
   );
@@ -87,7 +87,7 @@ describe('a text log', () => {
     ].join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-jepsen', verdict: 'ok' });
   });
-  test('from Porcupine treats a failed CAS as proof that the value did not match', () => {
+  test('in Porcupine’s format is checked strictly: a failed compare-and-set proves that the value did not match', () => {
     const text = EVENTS.map((event) => `INFO  jepsen.util - ${event}`).join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-strict', verdict: 'violated' });
   });
@@ -100,7 +100,7 @@ describe('a text log', () => {
   });
 });
 
-test('transactions with :f read or write are recognized as rw-register', () => {
+test('Jepsen transactions whose `:f` is `read` or `write` are recognized as the rw-register model', () => {
   const text = edn(
     '0 invoke write [[:w 1 5]]',
     '1 invoke read [[:r 1 nil] [:r 2 nil]]',
@@ -114,7 +114,7 @@ test.each([
   ['overlaps the first transfer', '0 invoke read nil', '1 invoke transfer'],
   ['comes after it', '1 invoke transfer', '0 invoke read nil'],
 ])(
-  'infers a bank’s initial balances from a transfer and a first read that %s',
+  'infers a bank history’s initial balances when the history begins with a transfer and a read that %s',
   (_, first, second) => {
     const transfer = '{:from :a, :to :b, :amount 10}';
     const spelled = (event: string): string =>
@@ -222,7 +222,7 @@ describe('history import edge cases', () => {
     expect([twice.judgement.verdict, twice.why]).toEqual(['unknown', 'undecided']);
   });
 
-  test('two transactions that each read only their own append to one list have incompatible orders', () => {
+  test('reports `incompatible-order` if two transactions append to one list and each reads only its own element', () => {
     const text = edn(
       '0 invoke txn [[:append 1 7] [:r 1 nil]]',
       '1 invoke txn [[:append 1 8] [:r 1 nil]]',
@@ -245,7 +245,7 @@ describe('history import edge cases', () => {
     });
   });
 
-  test('lists with the same name under different keys are independent', () => {
+  test('in a history of independent keys, two keys’ transactions can use the same list name without conflict', () => {
     const rows = ['A', 'B'].flatMap((key) =>
       [
         ['append', 'x', 1],

@@ -35,33 +35,36 @@ function renderAll(node: unknown, path = ''): [path: string, text: string][] {
   return [[path, String(text)]];
 }
 
-describe.each(all)('%s', (language, messages) => {
-  it('has exactly the keys of the English catalogue', () => {
-    const keys = (of: JudgeMessages): string[] => renderAll(of).map(([path]) => path);
-    expect(keys(messages).toSorted()).toEqual(keys(all[0]![1]).toSorted());
-  });
+describe.each(all)(
+  'the consistency checker’s messages in the language %s',
+  (language, messages) => {
+    it('has exactly the keys of the English catalogue', () => {
+      const keys = (of: JudgeMessages): string[] => renderAll(of).map(([path]) => path);
+      expect(keys(messages).toSorted()).toEqual(keys(all[0]![1]).toSorted());
+    });
 
-  it('every consistency message renders completely, in the language’s script with Latin digits', () => {
-    for (const [path, text] of renderAll(messages)) {
-      expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|विभाजन|बँटवारा/);
-      expect(text.length, path).toBeGreaterThan(1);
-      if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
-      // Technical terms are not translated.
-      else if (!/[tT]erms\./.test(path) && !isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
-    }
-  });
+    it('every consistency message has all its placeholders filled, and uses the language’s script and the digits 0-9', () => {
+      for (const [path, text] of renderAll(messages)) {
+        expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|विभाजन|बँटवारा/);
+        expect(text.length, path).toBeGreaterThan(1);
+        if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+        // Technical terms are not translated.
+        else if (!/[tT]erms\./.test(path) && !isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
+      }
+    });
 
-  it('a file’s headline reports its worst verdict', () => {
-    const none = { ok: 0, violated: 0, unknown: 0, broken: 0 };
-    const lines = [
-      messages.headline({ ...none, ok: 3 }),
-      messages.headline({ ...none, ok: 3, unknown: 1 }),
-      messages.headline({ ...none, ok: 3, unknown: 1, broken: 1 }),
-      messages.headline({ ...none, ok: 3, unknown: 1, broken: 1, violated: 1 }),
-    ];
-    expect(new Set(lines).size).toBe(4);
-    expect(lines.map((line) => /\d/.exec(line)?.[0])).toEqual(
-      language === 'en' ? ['3', '1', '1', '1'] : ['3', '4', '5', '6'],
-    );
-  });
-});
+    it('the headline for a checked file reports the worst verdict among its histories', () => {
+      const none = { ok: 0, violated: 0, unknown: 0, broken: 0 };
+      const lines = [
+        messages.headline({ ...none, ok: 3 }),
+        messages.headline({ ...none, ok: 3, unknown: 1 }),
+        messages.headline({ ...none, ok: 3, unknown: 1, broken: 1 }),
+        messages.headline({ ...none, ok: 3, unknown: 1, broken: 1, violated: 1 }),
+      ];
+      expect(new Set(lines).size).toBe(4);
+      expect(lines.map((line) => /\d/.exec(line)?.[0])).toEqual(
+        language === 'en' ? ['3', '1', '1', '1'] : ['3', '4', '5', '6'],
+      );
+    });
+  },
+);

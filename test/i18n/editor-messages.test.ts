@@ -74,49 +74,54 @@ const PROBLEMS: readonly Problem[] = [
   { kind: 'too-busy', path: 'services.main.raft.heartbeat', parameters: { limit: 100_000 } },
 ];
 
-describe.each(all)('%s', (language, says, words, problems) => {
-  it('every editor message renders completely, in the language’s script', () => {
-    for (const [path, leaf] of leaves({ ...says, ofKept: says.ofKept('likes') })) {
-      const rendered = text(leaf);
-      expect(rendered, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
-      expect(rendered.length, path).toBeGreaterThan(1);
-      if (language !== 'hi') expect(rendered, path).not.toMatch(/[ऀ-ॿ]/);
-      else if (!/\.(moment|names|between)$/.test(path) && !isOnlyTerms(rendered))
-        expect(rendered, path).toMatch(/[ऀ-ॿ]/);
-    }
-  });
+describe.each(all)(
+  'scenario editor messages in the language %s',
+  (language, says, words, problems) => {
+    it('every editor message renders completely, in the language’s script', () => {
+      for (const [path, leaf] of leaves({ ...says, ofKept: says.ofKept('likes') })) {
+        const rendered = text(leaf);
+        expect(rendered, path).not.toMatch(
+          /undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/,
+        );
+        expect(rendered.length, path).toBeGreaterThan(1);
+        if (language !== 'hi') expect(rendered, path).not.toMatch(/[ऀ-ॿ]/);
+        else if (!/\.(moment|names|between)$/.test(path) && !isOnlyTerms(rendered))
+          expect(rendered, path).toMatch(/[ऀ-ॿ]/);
+      }
+    });
 
-  it('every problem kind is described with its field’s label and units', () => {
-    const texts = PROBLEMS.map((problem) =>
-      draftProblemText({ words, says, problems }, RICH, problem),
-    );
-    for (const [i, sentence] of texts.entries()) {
-      const { path, kind } = PROBLEMS[i]!;
-      expect(sentence, kind).not.toMatch(/undefined|NaN|\[object|\?|Array|[<>]=/);
-      expect(sentence, kind).not.toContain(path);
-    }
-    expect(texts[0]).toContain('0.001\u00a0ms');
-    expect(texts[1]).toContain('24\u00a0h');
-    expect(texts[2]).toContain('100 %');
-    expect(texts[0]).toContain(says.fields.min);
-  });
+    it('every problem kind is described with its field’s label and units', () => {
+      const texts = PROBLEMS.map((problem) =>
+        draftProblemText({ words, says, problems }, RICH, problem),
+      );
+      for (const [i, sentence] of texts.entries()) {
+        const { path, kind } = PROBLEMS[i]!;
+        expect(sentence, kind).not.toMatch(/undefined|NaN|\[object|\?|Array|[<>]=/);
+        expect(sentence, kind).not.toContain(path);
+      }
+      expect(texts[0]).toContain('0.001\u00a0ms');
+      expect(texts[1]).toContain('24\u00a0h');
+      expect(texts[2]).toContain('100 %');
+      expect(texts[0]).toContain(says.fields.min);
+    });
 
-  it('a file error gives the field’s label, line and path', () => {
-    const path = `fibres.${RICH.fibres.length - 1}.latency.min`;
-    const fibre = RICH.fibres.at(-1)!;
-    const bad = { ...fibre, latency: { kind: 'uniform', min: 0, max: 5 } };
-    const scenario = { ...RICH, fibres: [...RICH.fibres.slice(0, -1), bad] };
-    for (const [file, field] of [
-      [scenario, path],
-      [{ ...runOfDraft(RICH), scenario }, `scenario.${path}`],
-    ] as const) {
-      const opened = openText(JSON.stringify(file));
-      const rendered = opened.ok ? '' : refusalText({ words, says, problems }, opened.notice);
-      expect(rendered).toContain(says.things.fibres({ name: fibreName(words, fibre.id) }));
-      expect(rendered).toContain(says.fields.min);
-      expect(rendered).toContain('0.001\u00a0ms');
-      expect(rendered.endsWith(`(${field})`)).toBe(true);
-      expect(rendered.toLowerCase().startsWith(`${problems.line({ line: '1' })}: `)).toBe(true);
-    }
-  });
-});
+    it('a file error gives the field’s label, line and path', () => {
+      const path = `fibres.${RICH.fibres.length - 1}.latency.min`;
+      const fibre = RICH.fibres.at(-1)!;
+      const bad = { ...fibre, latency: { kind: 'uniform', min: 0, max: 5 } };
+      const scenario = { ...RICH, fibres: [...RICH.fibres.slice(0, -1), bad] };
+      for (const [file, field] of [
+        [scenario, path],
+        [{ ...runOfDraft(RICH), scenario }, `scenario.${path}`],
+      ] as const) {
+        const opened = openText(JSON.stringify(file));
+        const rendered = opened.ok ? '' : refusalText({ words, says, problems }, opened.notice);
+        expect(rendered).toContain(says.things.fibres({ name: fibreName(words, fibre.id) }));
+        expect(rendered).toContain(says.fields.min);
+        expect(rendered).toContain('0.001\u00a0ms');
+        expect(rendered.endsWith(`(${field})`)).toBe(true);
+        expect(rendered.toLowerCase().startsWith(`${problems.line({ line: '1' })}: `)).toBe(true);
+      }
+    });
+  },
+);

@@ -117,7 +117,7 @@ function expectSentence(sentence: string): void {
   expect(sentence.length).toBeGreaterThan(8);
 }
 
-describe.each(contexts)('%s', (language, context) => {
+describe.each(contexts)('event-log sentences in language %s', (language, context) => {
   it.each(ALL)('has a sentence and a log category for the event %s', (kind) => {
     for (const why of REASONS[kind] ?? ['']) {
       const line = sample(kind, why);
@@ -174,9 +174,9 @@ function linesOf(
   return lines;
 }
 
-describe('comparison with upstream defaults', () => {
+describe('the comparison of the simulator’s default settings with those of the real systems that it models', () => {
   it.each(contexts)(
-    '%s has distinct texts for the simulator’s and the upstream values in each mode',
+    'in %s, every setting that differs from the real system’s default has different texts for the two values',
     (_, { inside }) => {
       for (const mode of ['cp', 'ap', 'tunable'] as const) {
         const [beside] = compareDefaults(runOf({ mode }));
@@ -193,7 +193,7 @@ describe('comparison with upstream defaults', () => {
   );
 });
 
-describe('inspector catalogues', () => {
+describe('the inspector’s message catalogues in each language', () => {
   function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
     if (typeof node === 'object' && node !== null) {
       return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));

@@ -54,7 +54,7 @@ const ANY = {
 const text = (leaf: unknown): string =>
   typeof leaf === 'function' ? (leaf as (given: typeof ANY) => string)(ANY) : String(leaf);
 
-describe.each(all)('%s', (language, messages) => {
+describe.each(all)('the metrics panel’s messages in the language %s', (language, messages) => {
   it('has exactly the keys and value types of English', () => {
     const shape = (of: typeof messages): string[] =>
       of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
@@ -67,7 +67,7 @@ describe.each(all)('%s', (language, messages) => {
       expect(rendered, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
       expect(rendered.length, path).toBeGreaterThan(1);
       if (language !== 'hi') expect(rendered, path).not.toMatch(/[ऀ-ॿ]/);
-      // Technical terms and bare values are not translated.
+      // A Hindi message must contain Devanagari, except technical terms and bare values, which are not translated.
       else if (!/[tT]erm$|\.(moment|span|named)$/.test(path) && !isOnlyTerms(rendered))
         expect(rendered, path).toMatch(/[ऀ-ॿ]/);
     }

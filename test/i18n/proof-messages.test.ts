@@ -66,42 +66,45 @@ const render = (path: string, leaf: unknown): string => {
   return typeof leaf === 'function' ? (leaf as (p: typeof given) => string)(given) : String(leaf);
 };
 
-describe.each(all)('%s', (language, catalogue) => {
-  const messages = leaves(catalogue);
+describe.each(all)(
+  'the messages that explain consistency violations, in the language %s',
+  (language, catalogue) => {
+    const messages = leaves(catalogue);
 
-  it('has exactly the keys and value types of English', () => {
-    const shape = (of: typeof messages): string[] =>
-      of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
-    expect(shape(messages)).toEqual(shape(leaves(all[0]![1])));
-  });
+    it('the translation has exactly the same keys and value types as the English messages', () => {
+      const shape = (of: typeof messages): string[] =>
+        of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
+      expect(shape(messages)).toEqual(shape(leaves(all[0]![1])));
+    });
 
-  it('every explanation message renders completely, in the language’s script with Latin digits and ₹', () => {
-    for (const [path, leaf] of messages) {
-      const text = render(path, leaf);
-      expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
-      expect(text.length, path).toBeGreaterThan(1);
-      if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
-      else if (!isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
-    }
-  });
+    it('every violation explanation renders with no unfilled parts, in the language’s script, with Latin digits and ₹', () => {
+      for (const [path, leaf] of messages) {
+        const text = render(path, leaf);
+        expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
+        expect(text.length, path).toBeGreaterThan(1);
+        if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+        else if (!isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
+      }
+    });
 
-  it('an ordering message distinguishes two payments of one client by amount or time', () => {
-    const [a, b] = [
-      operationLabel('Asha', { amount: 300 }),
-      operationLabel('Asha', { amount: 400 }),
-    ];
-    const text = catalogue.must.after({ a, b, because: ['x'] });
-    expect(text).toMatch(/Asha.*₹300.*Asha.*₹400/);
-    const at = { at: 1_250_000 };
-    expect(catalogue.must.after({ a: operationLabel('Asha', at), b, because: ['x'] })).toContain(
-      '1.25\u00a0s',
-    );
-  });
+    it('a sentence about the order of two payments by one client tells them apart by amount or time', () => {
+      const [a, b] = [
+        operationLabel('Asha', { amount: 300 }),
+        operationLabel('Asha', { amount: 400 }),
+      ];
+      const text = catalogue.must.after({ a, b, because: ['x'] });
+      expect(text).toMatch(/Asha.*₹300.*Asha.*₹400/);
+      const at = { at: 1_250_000 };
+      expect(catalogue.must.after({ a: operationLabel('Asha', at), b, because: ['x'] })).toContain(
+        '1.25\u00a0s',
+      );
+    });
 
-  it('a cause message names a single cut link but only counts many', () => {
-    const fibres = ['one', 'two', 'three', 'four'];
-    const missed = { who: 'Asha', amount: 400, reader: 'Ravi', holder: 'Worli', place: 'BKC' };
-    expect(catalogue.cause.unsent({ ...missed, fibres })).toMatch(/^4 /);
-    expect(catalogue.cause.unsent({ ...missed, fibres: ['Airoli'] })).toContain('Airoli');
-  });
-});
+    it('the sentence for a violation’s cause names the cut link if there is one, and gives only a count if there are many', () => {
+      const fibres = ['one', 'two', 'three', 'four'];
+      const missed = { who: 'Asha', amount: 400, reader: 'Ravi', holder: 'Worli', place: 'BKC' };
+      expect(catalogue.cause.unsent({ ...missed, fibres })).toMatch(/^4 /);
+      expect(catalogue.cause.unsent({ ...missed, fibres: ['Airoli'] })).toContain('Airoli');
+    });
+  },
+);

@@ -15,7 +15,10 @@ function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
 }
 
 const MICROS = 4_200_000;
-/** A sample value for every message parameter. Names are digits, which are valid in any script. */
+/**
+ * A sample value for every parameter that a translated message can take. Digits stand in for names, so that they pass
+ * the test's script check in every language.
+ */
 const ANY = {
   at: MICROS,
   of: MICROS,
@@ -38,13 +41,13 @@ const ANY = {
 const render = (leaf: unknown): string =>
   typeof leaf === 'function' ? (leaf as (p: typeof ANY) => string)(ANY) : String(leaf);
 
-/** Messages that contain only numbers and parameters. */
+/** Matches the keys of the messages that have no words to translate, only numbers and parameters. */
 const WORDLESS = /^\.called\.(rule|seed)$/;
 
-describe.each(all)('%s', (language, catalogue) => {
+describe.each(all)('timeline messages in the language %s', (language, catalogue) => {
   const messages = leaves(catalogue);
 
-  it('has exactly the keys and value types of English', () => {
+  it('the translation has exactly the same keys and value types as the English messages', () => {
     const shape = (of: typeof messages): string[] =>
       of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
     expect(shape(messages)).toEqual(shape(leaves(all[0]![1])));

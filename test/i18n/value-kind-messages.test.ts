@@ -82,19 +82,26 @@ async function messagesFor(language: Language, name: ValueKind): Promise<[string
 
 const others = (Object.keys(valueNouns) as ValueKind[]).filter((name) => name !== 'rupees');
 
-describe.each(LANGUAGE_CHOICES.map(({ id }) => id))('%s', (language) => {
-  test.each(others)('messages about %s never mention money', async (name) => {
-    const wrong = (await messagesFor(language, name)).filter(
-      ([path, text]) => !OF_MONEY.test(path) && (MONEY.test(text) || /undefined|\$\{/.test(text)),
+describe.each(LANGUAGE_CHOICES.map(({ id }) => id))(
+  'messages for each kind of value, in language %s',
+  (language) => {
+    test.each(others)(
+      'when the stored value is of kind %s rather than rupees, no message mentions money',
+      async (name) => {
+        const wrong = (await messagesFor(language, name)).filter(
+          ([path, text]) =>
+            !OF_MONEY.test(path) && (MONEY.test(text) || /undefined|\$\{/.test(text)),
+        );
+        expect(wrong).toEqual([]);
+      },
     );
-    expect(wrong).toEqual([]);
-  });
 
-  test('messages about rupees use the ₹ sign', async () => {
-    const texts = (await messagesFor(language, 'rupees')).map(([, text]) => text);
-    expect(texts.filter((text) => text.includes('₹')).length).toBeGreaterThan(50);
-  });
-});
+    test('in this language, the messages about rupee amounts use the ₹ sign', async () => {
+      const texts = (await messagesFor(language, 'rupees')).map(([, text]) => text);
+      expect(texts.filter((text) => text.includes('₹')).length).toBeGreaterThan(50);
+    });
+  },
+);
 
 test.each([
   ['en', '2 people liked it, and the count went up by 1.'],

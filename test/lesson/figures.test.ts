@@ -35,8 +35,8 @@ const grid = (lesson: Lesson, step: number) =>
       `${client} ${did} ${value}: ${hosts.length} ${outcome}`,
   );
 
-describe.each(SEEDS)('lesson figures with seed %i', (seed) => {
-  test('the like counts that the cities show during the partition add up to every replica’s merged total', () => {
+describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
+  test('after the partition, every replica shows the sum of the like counts that the cities showed during it', () => {
     const likes = withSeed(lessonOf('likes'), seed);
     const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
     const reader = new LessonEvaluator();
@@ -60,7 +60,7 @@ describe.each(SEEDS)('lesson figures with seed %i', (seed) => {
     expect([...new Set(balances)]).toEqual([expect.any(Number)]);
   });
 
-  test('two overlapping quorums both read ₹600 before either writes', () => {
+  test('two clients with overlapping quorums both read ₹600 before either of them writes', () => {
     const lock = withSeed(lessonOf('lock'), seed);
     const rows = grid(lock, 2);
     expect(rows.slice(0, 2).toSorted()).toEqual(['asha read 600: 3 null', 'ravi read 600: 3 null']);
@@ -96,7 +96,7 @@ test('the figure marks a write as lost only after the partition heals', () => {
   expect(boxes(skewed, 3).join()).toMatch(/100 kept.*200 lost/);
 });
 
-test('the figure marks a departure board as stale only after an acknowledged write', () => {
+test('the lesson’s diagram marks a train departure board as stale only once it has missed an acknowledged write', () => {
   const boards = lessonOf('boards');
   expect(boxes(boards, 2)).toEqual(['mumbai-central 1 cut andheri 7 stale whole borivali 7 stale']);
   expect(boxes(boards, 3)).toEqual([
@@ -104,7 +104,7 @@ test('the figure marks a departure board as stale only after an acknowledged wri
   ]);
 });
 
-test('a figure comparing two runs shows each run’s path from the payer to the reader or the leader', () => {
+test('a lesson diagram that compares two runs shows, for each run, the chain from the paying client to the reader or the leader', () => {
   expect(boxes(lessonOf('beat'), 3)).toEqual([
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',
@@ -167,7 +167,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
 );
 
 test.each(['reach', 'quorums'] as const)(
-  'the %s figure under CP does not count crashed replicas',
+  'under CP, the lesson figure of kind %s does not count crashed replicas',
   (kind) => {
     const refuse = lessonOf('refuse');
     const crashes = ['worli', 'andheri', 'vashi'].map((host) => ({

@@ -19,7 +19,7 @@ const example = lessonOf(EXAMPLE);
 const rightIn = (lesson: Lesson) => [...walkLesson(lesson)][2]!.right;
 
 describe('the lesson documentation', () => {
-  test('has an example whose conditions all hold', () => {
+  test('has an example lesson in which every step’s `holds` condition is true when it is played', () => {
     expect([...walkLesson(example)].map(({ holds }) => holds)).not.toContain(false);
     expect(rightIn(example)).toEqual([1]);
   });
@@ -47,7 +47,7 @@ describe('the correct answer to a prediction question is computed from the run',
     expect(rightIn({ ...example, run: { ...example.run, settings } })).toEqual([2]);
   });
 
-  test('no option is correct when the wallet starts with a higher balance', () => {
+  test('none of the question’s options is correct if a higher starting balance changes the run’s outcome', () => {
     const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
     const marks = [...walkLesson({ ...example, run: { ...example.run, settings } })];
     expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.sees': 800 } });
@@ -153,7 +153,7 @@ test.each<[Condition, boolean]>([
   expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
 });
 
-describe('lesson metrics', () => {
+describe('the metrics that a lesson reads from its run', () => {
   const cut = (millis: number): Intervention => ({ kind: 'cut', at: ms(millis), fibres: ISLAND });
   const heal = (millis: number): Intervention => ({ kind: 'heal', at: ms(millis), fibres: ISLAND });
   const read = (names: readonly string[], run: Partial<Run>) =>
@@ -186,7 +186,7 @@ describe('lesson metrics', () => {
       [0, 400, 0, 0],
     ],
   ])(
-    'give the acknowledged and debited amounts for a pending payment that %s',
+    'report each client’s acknowledged and debited rupees when Asha’s payment has an unknown outcome and %s',
     (_, interventions, books) => {
       expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
     },
@@ -226,7 +226,7 @@ describe('lesson metrics', () => {
   });
 });
 
-describe('an attempt at an exercise', () => {
+describe('a learner’s attempt at a lesson exercise', () => {
   const exercise = example.steps[3]!.exercise!;
   const set = { ...scenesOf(example)[3]!.run, interventions: [pay(ms(500), 'ravi', 50)] };
   const withPayments = (count: number, client = 'asha') => [
@@ -252,7 +252,10 @@ describe('an attempt at an exercise', () => {
       { settings: [{ path: 'services.main.initial.wallet', value: 9 }] },
       'not-free',
     ],
-  ])('is checked against the exercise’s rules: %s', (_, change, foul) => {
-    expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
-  });
+  ])(
+    'is accepted, or rejected with the reason, according to the exercise’s rules: %s',
+    (_, change, foul) => {
+      expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
+    },
+  );
 });

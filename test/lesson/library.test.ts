@@ -19,7 +19,10 @@ import { loadLearn } from '../../src/i18n/catalogues.ts';
 
 import solutions from './solutions.json' with { type: 'json' };
 
-/** Extra seeds to test. Lessons with background traffic are slow (1 s per run), so need PROVE. */
+/**
+ * How many extra random seeds to test a lesson with. The three lessons with background traffic take 1 s per run, so
+ * they get extra seeds only in the thorough suite (`PROVE` is set).
+ */
 const seedsOf = ({ id }: Lesson): number =>
   process.env['PROVE'] ? 20 : ['likes', 'boards', 'sunny'].includes(id) ? 0 : 2;
 
@@ -93,7 +96,7 @@ describe.each(LESSONS)('the $id lesson', (lesson) => {
   );
 });
 
-describe('exercises', () => {
+describe('the exercises of the built-in lessons', () => {
   test('each has a recorded solution, unless it is deliberately unsolvable', () => {
     const all = LESSONS.flatMap(({ id, steps }) =>
       steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),
@@ -152,7 +155,7 @@ describe('the "beat the theorem" lesson', () => {
     ]);
   });
 
-  test('has a strategy that breaks no guarantee once the partition is removed', () => {
+  test('without the partition, exactly one of the offered answers breaks no guarantee: the one that waits', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
@@ -163,10 +166,13 @@ describe('the "beat the theorem" lesson', () => {
   });
 });
 
-test.each(TALKS)('the %i-minute talk’s timings add up, and all its steps exist', (talk) => {
-  expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
-  expect(stopsOf(talk).filter(({ lesson, step }) => !lesson.steps[step])).toEqual([]);
-});
+test.each(TALKS)(
+  'the parts of the %i-minute classroom talk add up to that length, and every lesson step that it uses exists',
+  (talk) => {
+    expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
+    expect(stopsOf(talk).filter(({ lesson, step }) => !lesson.steps[step])).toEqual([]);
+  },
+);
 
 test.each(LINK_LANGUAGES)(
   'every interview answer has at most 75 words (30 seconds of speech), in %s',

@@ -296,7 +296,7 @@ const ABSURD: readonly (readonly [what: string, file: object, kind: string, fiel
   ],
 ];
 
-describe('files with absurd values', () => {
+describe('damaged files with absurd values', () => {
   test.each(ABSURD)('are rejected with the field’s path: %s', (_, file, kind, field) => {
     expect(openText(JSON.stringify(file))).toMatchObject({
       ok: false,

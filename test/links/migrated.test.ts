@@ -19,7 +19,10 @@ import { openAppHarness } from '../worker/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A revision 4 link to the scenario `merging` that sets its seats to the now invalid `last-writer`. */
+/**
+ * A share link made by engine revision 4. It opens the scenario `merging` and configures the seats with `last-writer`,
+ * a value that is no longer valid there.
+ */
 const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
 
 const STOCK = 'services.main.keys.stock';
@@ -53,7 +56,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('a `shares` key without `join: merge` %s is migrated in a run from an old engine revision, and rejected in a current one', (_, written, stock) => {
+])('an invalid `shares` key (no `join: merge`) %s is migrated in an old run, but rejected in a current run', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);
@@ -64,7 +67,7 @@ test.each<[string, Partial<Run>, object]>([
   expect([decodeLink(asLink(fresh)).ok, openSavedRun(JSON.stringify(fresh), 0)]).toEqual([false, null]);
 });
 
-test('a scenario file with a `shares` key that lacks `join: merge` is rejected, not migrated', () => {
+test('a scenario file that uses the data type `shares` without `join: merge` is rejected rather than migrated', () => {
   expect(readRunFile(JSON.stringify(SHARES))).toMatchObject({ problem: { path: `${STOCK}.join` } });
 });
 

@@ -68,7 +68,10 @@ function ofExpression(code, node) {
   return [];
 }
 
-/** Mutates a condition to its negation (unless redundant) and, if it guards an early exit, to `false`. */
+/**
+ * Returns the mutants of a condition. One negates it, unless it is a binary, logical or unary expression, where that
+ * would be redundant. If the condition guards an early exit, another replaces it with `false`.
+ */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;
   if (!test || type === 'SwitchCase') return [];

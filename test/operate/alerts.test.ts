@@ -105,7 +105,7 @@ test('a leader that crashes and restarts at once causes no false alarm', () => {
   expect(alerts).toMatchObject([{ name: 'suspicion', isTrue: true }]);
 });
 
-test('a replica that opens after a delayed takeover does not suspect the healthy leader', () => {
+test('a follower that becomes leader through a delayed takeover is not reported as suspecting the healthy old leader', () => {
   const before = simulated(runOf({ mode: 'cp' }), 2 * SECOND);
   const follower = before.replicas.find(({ slot }) => before.facts(slot)!.role === 'follower')!;
   const host = before.scenario.hosts[follower.host]!.id;

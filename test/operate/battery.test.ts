@@ -33,7 +33,7 @@ const everyTest = (verdict: string) =>
 const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
-describe('the battery', SLOW, () => {
+describe('the standard suite of fault tests (the battery)', SLOW, () => {
   test('finds that CP keeps its guarantees but misses the SLA under the standard fault tests @prove', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
@@ -65,7 +65,7 @@ describe('the battery', SLOW, () => {
     });
   });
 
-  test('detects a payment coordinator that creates money, in a run that replays from its share link @prove', () => {
+  test('detects a payment coordinator that creates money, and the failing run can be replayed from its share link @prove', () => {
     const { all, verdicts } = batteryOf(
       runOf({ scenario: 'upi', seed: 1, settings: strategy('hasty') }),
     );
@@ -78,7 +78,7 @@ describe('the battery', SLOW, () => {
     }
   });
 
-  test('rates a run in which no request is answered as `untested` and unavailable', () => {
+  test('a failure test in which no request is answered gets the verdict `untested`, and fails the availability check', () => {
     const plan = planBattery(runOf({}));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const crashes = simulated(isolation.run, 0).scenario.hosts.map(({ id: host }) => ({
@@ -94,7 +94,7 @@ describe('the battery', SLOW, () => {
     expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({ answer: 'no', value: 0 });
   });
 
-  test('fails the SLA check if admission control (the waiting room) admits almost no requests @prove', () => {
+  test('the readiness checklist reports a missed SLA if the admission queue lets almost no requests in @prove', () => {
     const plan = planBattery(runOf({ mode: 'ap' }));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const closed = { kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 } as const;
@@ -111,7 +111,7 @@ describe('the battery', SLOW, () => {
     expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
   });
 
-  test('decides the capacity check from a run at twice the normal load @prove', () => {
+  test('the checklist’s capacity item passes or fails according to a run at twice the normal load @prove', () => {
     const capacityAt = (serviceMicros: number) => {
       const plan = planBattery(
         runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }),
@@ -130,7 +130,7 @@ describe('the battery', SLOW, () => {
 
   const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
   test.each(names)(
-    'finds a cause for every failed or inconsistent request in %s, and no violated guarantee @prove',
+    'in %s, the failure tests explain every failed or inconsistent request and find no violated guarantee @prove',
     (scenario) => {
       const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
       expect(all).toHaveLength(plan.cases.length);

@@ -35,79 +35,84 @@ function fewestLinks(scenario: Scenario): number {
   return sets[0]!.length;
 }
 
-describe('Break my system', { timeout: 600_000 }, () => {
-  test.each(['mumbai', 'india'])(
-    'finds two payments that race under QUORUM in %s, with nothing cut @prove',
-    (scenario) => {
-      const { found } = search(
-        { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
-        'violation',
-      );
-      expect(found).toMatchObject({ faults: [], requests: 2 });
-      const simulation = replayed(found);
-      expect(simulation.history.map(({ op, outcome }) => `${op.f} ${outcome}`)).toEqual([
-        'update ok',
-        'update ok',
-      ]);
-      expect(simulation.measures().violations).toMatchObject([{ kind: 'fork' }]);
-    },
-  );
+describe(
+  'the "Break my system" search for the fewest faults that make a scenario fail',
+  { timeout: 600_000 },
+  () => {
+    test.each(['mumbai', 'india'])(
+      'in %s, the search for a violation finds two concurrent QUORUM payments that conflict without any fault @prove',
+      (scenario) => {
+        const { found } = search(
+          { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
+          'violation',
+        );
+        expect(found).toMatchObject({ faults: [], requests: 2 });
+        const simulation = replayed(found);
+        expect(simulation.history.map(({ op, outcome }) => `${op.f} ${outcome}`)).toEqual([
+          'update ok',
+          'update ok',
+        ]);
+        expect(simulation.measures().violations).toMatchObject([{ kind: 'fork' }]);
+      },
+    );
 
-  test.each(['mumbai', 'india'])(
-    'finds the fewest link cuts that leave a client without service in %s @prove',
-    (scenario) => {
-      const { found } = search({ scenario }, 'outage');
-      const simulation = replayed(found);
-      expect(found!.faults.map(({ kind }) => kind)).toEqual(
-        Array(fewestLinks(simulation.scenario)).fill('cut'),
-      );
-      // By `found.moment`, the run must show the full outage, caused only by the cuts.
-      const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
-        run: found!.run,
-        until: found!.moment,
-      })!;
-      expect(kpis.longestOutage).toBeGreaterThanOrEqual(OUTAGE);
-      expect({ wrong, skipped }).toEqual({ wrong: requests, skipped: 0 });
-      expect(classes.outage + classes['chosen-consistency']).toBe(wrong);
-      const { from, to } = found!.faults[0]!;
-      for (const fault of found!.faults) expect(fault).toMatchObject({ from, to });
-      for (const { faultSince } of suspicions) expect(faultSince).toBe(from);
-      // The cuts heal just after the last request has failed.
-      const finished = simulation.history.map(({ finishedAt }) => finishedAt);
-      expect(to - Math.max(...finished)).toBeGreaterThan(0);
-      expect(to - Math.max(...finished)).toBeLessThanOrEqual(ms(100));
-      expect(simulation.history.at(-2)!.finishedAt - simulation.history[0]!.invokedAt).toBeLessThan(
-        OUTAGE,
-      );
-    },
-  );
+    test.each(['mumbai', 'india'])(
+      'finds the fewest link cuts that leave a client without service in %s @prove',
+      (scenario) => {
+        const { found } = search({ scenario }, 'outage');
+        const simulation = replayed(found);
+        expect(found!.faults.map(({ kind }) => kind)).toEqual(
+          Array(fewestLinks(simulation.scenario)).fill('cut'),
+        );
+        // Replay the run that the search found, up to `found.moment`. It must already show an outage of the required
+        // length, caused only by the link cuts.
+        const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
+          run: found!.run,
+          until: found!.moment,
+        })!;
+        expect(kpis.longestOutage).toBeGreaterThanOrEqual(OUTAGE);
+        expect({ wrong, skipped }).toEqual({ wrong: requests, skipped: 0 });
+        expect(classes.outage + classes['chosen-consistency']).toBe(wrong);
+        const { from, to } = found!.faults[0]!;
+        for (const fault of found!.faults) expect(fault).toMatchObject({ from, to });
+        for (const { faultSince } of suspicions) expect(faultSince).toBe(from);
+        // The cuts heal just after the last request has failed.
+        const finished = simulation.history.map(({ finishedAt }) => finishedAt);
+        expect(to - Math.max(...finished)).toBeGreaterThan(0);
+        expect(to - Math.max(...finished)).toBeLessThanOrEqual(ms(100));
+        expect(
+          simulation.history.at(-2)!.finishedAt - simulation.history[0]!.invokedAt,
+        ).toBeLessThan(OUTAGE);
+      },
+    );
 
-  test('finds no violation under CP, and reports how many runs it tried @prove', () => {
-    expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
-  });
+    test('finds no violation under CP, and reports how many runs it tried @prove', () => {
+      expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
+    });
 
-  test('reports that nothing was tested if no client makes a request', () => {
-    const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
-    const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
-    const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
-    const last = [...searchForBreak({ run, goal: 'violation', runs: 2 })].at(-1)!;
-    const lines = findingLines({ says: en, name: (__, id) => id }, 'violation', last);
-    expect(lines).toEqual([expect.stringContaining('no requests')]);
-  });
+    test('the fault search reports that nothing was tested if no client makes a request', () => {
+      const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
+      const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
+      const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
+      const last = [...searchForBreak({ run, goal: 'violation', runs: 2 })].at(-1)!;
+      const lines = findingLines({ says: en, name: (__, id) => id }, 'violation', last);
+      expect(lines).toEqual([expect.stringContaining('no requests')]);
+    });
 
-  test('finds the partition in which an injected bug breaks CP', () => {
-    const settings = [
-      { path: 'services.main.raft.bug', value: 'majority-of-reachable' },
-      { path: 'services.main.raft.checkQuorum', value: false },
-    ];
-    const { found } = search({ settings }, 'violation');
-    expect(found!.incident.broken).toContain('linearizable');
-    expect(replayed(found).measures().verdict).toBe('violated');
-  });
+    test('the fault search finds a partition under which a Raft with an injected bug breaks CP’s guarantees', () => {
+      const settings = [
+        { path: 'services.main.raft.bug', value: 'majority-of-reachable' },
+        { path: 'services.main.raft.checkQuorum', value: false },
+      ];
+      const { found } = search({ settings }, 'violation');
+      expect(found!.incident.broken).toContain('linearizable');
+      expect(replayed(found).measures().verdict).toBe('violated');
+    });
 
-  test('finds a lost write in a scenario that has only background traffic @prove', () => {
-    const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
-    expect(found).toMatchObject({ faults: [], requests: 0 });
-    expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);
-  });
-});
+    test('the search for a failure finds a lost write without adding any fault or request if background traffic already causes one @prove', () => {
+      const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
+      expect(found).toMatchObject({ faults: [], requests: 0 });
+      expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);
+    });
+  },
+);

@@ -46,7 +46,7 @@ const LEADER = leaderOf(planted('cp', [], {}));
 const [CLIENT, HOST] = LEADER === 'andheri' ? ['asha', 'nariman-point'] : ['ravi', 'andheri'];
 const SERIAL = { 'services.main.read': 'SERIAL', 'services.main.write': 'SERIAL' };
 
-describe('a fault that is planted alone', () => {
+describe('the incident report identifies the cause when a run has a single fault', () => {
   const later = 5 * SECOND;
   const pairs: [string, string][] = [[LEADER, HOST]];
   test.each<[string, Run, string, string]>([
@@ -168,51 +168,56 @@ describe('a fault that is planted alone', () => {
     },
   );
 
-  test('payments that fail because their bank is partitioned are classified as `chosen-consistency` @prove', () => {
+  test('payments that fail because their bank is cut off are attributed to choosing consistency over availability @prove', () => {
     const run = runOf({ scenario: 'upi-evening' });
     const { causes } = incidentOf(run, 110 * SECOND);
     expect(causes).toMatchObject([{ class: 'chosen-consistency', reason: 'service-unreachable' }]);
   });
 });
 
-describe.each(['cp', 'ap', 'tunable'] as const)('a partition under %s', (mode) => {
-  const run = planted(mode, [cut(ISLAND), { kind: 'heal', at: 7 * SECOND, fibres: ISLAND }]);
-  const incident = incidentOf(run);
+describe.each(['cp', 'ap', 'tunable'] as const)(
+  'the incident report of a partition under %s',
+  (mode) => {
+    const run = planted(mode, [cut(ISLAND), { kind: 'heal', at: 7 * SECOND, fibres: ISLAND }]);
+    const incident = incidentOf(run);
 
-  test('has per-cause counts that add up to the number of failed or inconsistent requests', () => {
-    const simulation = simulated(run, UNTIL);
-    const { violations, lostWrites, marks } = simulation.measures();
-    const wrong = new Set([
-      ...simulation.history.filter((one) => one.outcome && !isServed(one)).map(({ id }) => id),
-      ...simulation.history.filter((_, position) => marks[position]! & 8).map(({ id }) => id),
-      ...violations.map(({ blame }) => blame),
-      ...lostWrites.map(({ version }) => version),
-    ]);
-    expect(wrong.size).toBeGreaterThan(10);
-    expect(Object.values(incident.classes).reduce((a, b) => a + b)).toBe(wrong.size);
-    const sorted = (ids: Iterable<number>): number[] => [...ids].sort((a, b) => a - b);
-    const ofSites = incident.sites.flatMap((one) => [...one.unanswered, ...one.inconsistent]);
-    expect(sorted(ofSites)).toEqual(sorted(wrong));
-    expect(sorted(incident.causes.flatMap(({ operations }) => operations))).toEqual(sorted(wrong));
-    expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
-  });
+    test('the incident report’s counts by cause add up to the number of failed or inconsistent requests', () => {
+      const simulation = simulated(run, UNTIL);
+      const { violations, lostWrites, marks } = simulation.measures();
+      const wrong = new Set([
+        ...simulation.history.filter((one) => one.outcome && !isServed(one)).map(({ id }) => id),
+        ...simulation.history.filter((_, position) => marks[position]! & 8).map(({ id }) => id),
+        ...violations.map(({ blame }) => blame),
+        ...lostWrites.map(({ version }) => version),
+      ]);
+      expect(wrong.size).toBeGreaterThan(10);
+      expect(Object.values(incident.classes).reduce((a, b) => a + b)).toBe(wrong.size);
+      const sorted = (ids: Iterable<number>): number[] => [...ids].sort((a, b) => a - b);
+      const ofSites = incident.sites.flatMap((one) => [...one.unanswered, ...one.inconsistent]);
+      expect(sorted(ofSites)).toEqual(sorted(wrong));
+      expect(sorted(incident.causes.flatMap(({ operations }) => operations))).toEqual(
+        sorted(wrong),
+      );
+      expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
+    });
 
-  test('is detected within a second, by correct suspicions that clear after it heals', () => {
-    const { suspicions, events, kpis } = incident;
-    expect(suspicions.length).toBeGreaterThan(0);
-    for (const { faultSince, since, until } of suspicions) {
-      expect(faultSince).toBe(at);
-      expect(since).toBeLessThan(at + SECOND);
-      expect(until).toBeLessThan(8 * SECOND);
-    }
-    expect(events[0]!.noticedAt! - at).toBe(kpis.timeToDetect);
-    expect(kpis.falseAlarms).toBe(0);
-    const southern = suspicions.filter(({ until }) => until! > 7 * SECOND).map(({ by }) => by);
-    expect(southern).toEqual(expect.arrayContaining(['nariman-point', 'worli']));
-  });
-});
+    test('is detected within a second: replicas suspect their unreachable peers, and stop doing so after it heals', () => {
+      const { suspicions, events, kpis } = incident;
+      expect(suspicions.length).toBeGreaterThan(0);
+      for (const { faultSince, since, until } of suspicions) {
+        expect(faultSince).toBe(at);
+        expect(since).toBeLessThan(at + SECOND);
+        expect(until).toBeLessThan(8 * SECOND);
+      }
+      expect(events[0]!.noticedAt! - at).toBe(kpis.timeToDetect);
+      expect(kpis.falseAlarms).toBe(0);
+      const southern = suspicions.filter(({ until }) => until! > 7 * SECOND).map(({ by }) => by);
+      expect(southern).toEqual(expect.arrayContaining(['nariman-point', 'worli']));
+    });
+  },
+);
 
-test('cuts made a microsecond apart, as in a paused run, share the detection of their partition', () => {
+test('link cuts made a microsecond apart, as when the user cuts while paused, all get the same detection time', () => {
   const cuts = [...ISLAND, 'airoli'].map((fibre, i) => ({ ...cut([fibre]), at: at + i }));
   const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
   const { noticedAt } = events[ISLAND.length - 1]!;
@@ -227,7 +232,7 @@ test('a violation unrelated to a fault does not count as detecting that fault', 
   expect([events[0]!.noticedAt, kpis.timeToDetect]).toEqual([null, null]);
 });
 
-test('the incident report of a fault-free run has no alert, suspicion or bad request', () => {
+test('the incident report of a fault-free run has no alerts, no suspected replicas and no requests that went wrong', () => {
   expect(incidentOf(planted('cp', []))).toMatchObject({
     wrong: 0,
     alerts: [],
@@ -256,7 +261,7 @@ test('the worker’s incident report is the same whether computed incrementally 
   }
 });
 
-describe('advice', () => {
+describe('advice on which settings would have lessened an incident', () => {
   function advised(run: Run) {
     const others = alternativesTo(run, (resolveScenario(run) as { value: Scenario }).value);
     const results = others.map((other) => incidentIn({ run: other.run, until: UNTIL }));
@@ -272,7 +277,7 @@ describe('advice', () => {
     expect(advice[0]!.inconsistent).toBeGreaterThanOrEqual(rerun.measures().staleReads);
   });
 
-  test('recommends CP or SERIAL, but not QUORUM, for two concurrent payments', () => {
+  test('recommends CP mode when two concurrent payments cause an inconsistency in AP mode', () => {
     const { advice } = advised(planted('ap', [pay(at, 'asha', 1), pay(at, 'ravi', 1)], {}));
     expect(advice).toMatchObject([{ id: 'cp', helps: 'inconsistent', inconsistent: 0 }]);
   });

@@ -139,7 +139,10 @@ function suspicionLog(simulation: () => Simulation, faultyUntil: ReadonlyMap<str
   return { observer, all };
 }
 
-/** Each live replica's applied index (Raft) or timestamp per key. `era` counts protocol switches. */
+/**
+ * Snapshots how far each live replica has got: its applied log index under Raft, otherwise its timestamp for each key.
+ * `era` is the number of protocol switches so far.
+ */
 function snapshotOf(simulation: Simulation, era: number) {
   const running = simulation.replicas.filter(({ state, outdated }) => state && !outdated);
   const holdings = (running.length > 1 ? running : []).map((replica) => {
@@ -162,7 +165,10 @@ function snapshotOf(simulation: Simulation, era: number) {
   };
 }
 
-/** The largest replication lag at the time of the last snapshot. Snapshots are 1 s apart. */
+/**
+ * Returns the largest replication lag of any replica, as of the last snapshot in `past`. The snapshots were taken 1 s
+ * apart.
+ */
 function lagAt(past: readonly ReturnType<typeof snapshotOf>[]): number {
   const now = past.at(-1)!;
   const oldest = past.findIndex((then, second) => {
@@ -184,7 +190,10 @@ function lagAt(past: readonly ReturnType<typeof snapshotOf>[]): number {
   return oldest < 0 ? 0 : (past.length - 1 - oldest) * SECOND;
 }
 
-/** Recomputes the alerts of a run that has one Raft or Dynamo service with register keys. */
+/**
+ * Independently recomputes a run's monitoring alerts, for comparison with the engine's. The run must have a single Raft
+ * or Dynamo service whose keys are registers.
+ */
 export function recount(run: Run, until: number, limits: Thresholds) {
   const faults = faultLog(() => simulation);
   const suspicions = suspicionLog(() => simulation, faults.faultyUntil);

@@ -112,7 +112,7 @@ test.each([
   ['EACH_QUORUM', 'failed'],
   ['ALL', 'failed'],
 ] as const)(
-  'with three replicas in each of two cities and the other city partitioned, %s is %s',
+  'with three replicas in each of two cities and a partition between them, a request at %s ends as %s',
   (level, outcome) => {
     const regions = ['mumbai', 'mumbai', 'mumbai', 'delhi', 'delhi', 'delhi'];
     const nodes = new Cluster(6, { read: level, write: level, regions });
@@ -123,7 +123,7 @@ test.each([
   },
 );
 
-test('QUORUM over 3 + 3 partitioned replicas reports reaching 3 of 6 and needing 4', () => {
+test('with six replicas split 3 + 3, a QUORUM write’s reply says that it reached 3 of 6 replicas and needed 4', () => {
   const nodes = new Cluster(6, { regions: ['a', 'a', 'a', 'b', 'b', 'b'] });
   nodes.run(SECOND, OTHER_CITY_CUT_OFF);
   const id = nodes.invoke(0, write(500));

@@ -20,7 +20,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const id = nodes.invoke(0, write(500));
     nodes.sync(0);
     nodes.deliverAll();
-    // n1 and n2 have not synced the write. If it was acknowledged, it must survive their crash.
+    // Crash replicas 1 and 2 before they have synced the write to disk. A correct protocol has not acknowledged the
+    // write yet; if it was acknowledged, it must survive the crash.
     for (const replica of [1, 2]) {
       nodes.crash(replica);
       nodes.restart(replica);
@@ -34,7 +35,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const apart = groups([0], [1]);
     nodes.run(SECOND, apart);
     nodes.invoke(0, write(500));
-    // The first handoff message is lost.
+    // Replica 1's heartbeat makes replica 0 send it the hinted write. Drop that message, so that the write arrives only
+    // if replica 0 kept the hint.
     nodes.timeout(1, 'heartbeat');
     nodes.deliver(1, 0);
     nodes.drop(0, 1);
@@ -52,8 +54,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
   'read-repair-writes-new-stamp': (given) => {
     const nodes = new Cluster(3, { ...given, hintedHandoff: false, antiEntropyInterval: 0 });
-    // Only n0 and n1 get the first write. A read repair then copies it to n2, and must not overwrite a newer write that
-    // is in flight.
+    // Replica 2 misses the first write, so its read triggers a read repair. That repair must not overwrite a newer
+    // write that is in flight at the same time.
     nodes.invoke(0, write(500));
     nodes.drop(0, 2);
     nodes.deliverAll();
@@ -80,7 +82,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // The write of 400 arrives before the pending payment of 100 reads the balance, so 300 must remain.
+    // This write sets the balance to 400 before the pending payment of 100 has read it. The payment must then be
+    // applied on top, leaving 300.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -153,7 +156,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const first = nodes.invoke(0, read());
     nodes.deliver(0, 1, 'read-request');
     nodes.deliver(1, 0, 'read-reply');
-    // The repair message is lost, and then the only replica with the write is partitioned.
+    // Drop the read repair message, then cut off replica 0, the only replica that has the write.
     nodes.drop(0, 1);
     const apart = groups([0], [1, 2]);
     nodes.run(SECOND, apart);
@@ -168,7 +171,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));
-    // n2 misses the write but keeps getting heartbeats. Its read must still report how stale it is.
+    // Replica 2 misses the write but keeps receiving heartbeats. A read there must either return the new value or
+    // report an age of at least one second.
     nodes.drop(0, 2);
     nodes.run(SECOND);
     const id = nodes.invoke(2, read());
@@ -176,10 +180,12 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     return seen?.data === 500 || age >= SECOND;
   },
 
-  // This bug sums counters on merge, so a change that both replicas have is counted twice.
+  // The injected bug adds the counters when it merges them, so an increment that both replicas already have is counted
+  // twice.
   'adds-when-merging': (given) =>
     writtenTogether(given, KINDS.counter, () => ({ kind: 'add', amount: 1 })),
-  // The adds happen in the same second, so OR-set tags derived from the clock would collide.
+  // This bug derives OR-set tags from the clock. The test's adds all happen within one second, so with the bug their
+  // tags collide.
   'tags-by-clock': (given) =>
     writtenTogether(given, KINDS.set, (item) => ({ kind: 'act', name: 'add', fields: { item } })),
 
@@ -205,7 +211,10 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** Two replicas share one change, then make one each. Returns true if both end up with all three changes. */
+/**
+ * Makes one change and replicates it to both replicas, then makes one concurrent change on each. Returns true if both
+ * replicas end up with all three changes.
+ */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {
@@ -251,7 +260,10 @@ function minorityRefuses(given: Given): boolean {
   return nodes.replies.get(id)?.outcome === 'failed' && nodes.held().every((data) => data === 600);
 }
 
-test.each(DYNAMO_BUGS)('the check for %s passes without the bug and fails with it', (bug) => {
-  expect(CHECKS[bug]({})).toBe(true);
-  expect(CHECKS[bug]({ bug })).toBe(false);
-});
+test.each(DYNAMO_BUGS)(
+  'the check written to expose the injected bug %s passes without that bug and fails with it',
+  (bug) => {
+    expect(CHECKS[bug]({})).toBe(true);
+    expect(CHECKS[bug]({ bug })).toBe(false);
+  },
+);

@@ -12,7 +12,10 @@ import {
   write,
 } from '../trace/dynamo/cluster.ts';
 
-/** Returns, for each operation, the replicas that this phase was sent to, as sorted digits. */
+/**
+ * For each operation, returns the replicas that the coordinator contacted in its read or write `phase`. They are given
+ * as a string of sorted ids, such as '02'.
+ */
 const askedIn = (nodes: Cluster, phase: 'read' | 'write'): string[] =>
   nodes
     .notesOf('coordinated')
@@ -126,7 +129,8 @@ test('Cassandra: the speculative retry delay is a percentile of read latency, in
     nodes.now += took * MS;
     nodes.deliverAll();
   }
-  // The percentile is recomputed only every 5 s, so the delay is still the initial half timeout.
+  // The percentile is recomputed only every 5 s, so the reads just made do not count yet. The retry delay still has its
+  // initial value: half the timeout, or 2,500 ms.
   expect(rescued()).toBe(2500 * MS);
   nodes.run(5 * SECOND);
   // The retry delay is now 100 ms, the 80th percentile of the reads so far.

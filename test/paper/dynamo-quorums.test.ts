@@ -89,7 +89,7 @@ test('readFanout all asks every live replica and still answers after R', () => {
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
 });
 
-test('writeFanout quorum sends a write to only W replicas', () => {
+test('with `writeFanout: ’quorum’`, a write is sent to only W replicas rather than to all', () => {
   const nodes = new Cluster(5, { writeFanout: 'quorum' });
   nodes.perform(0, write(500));
   expect(nodes.held().filter((data) => data === 500)).toHaveLength(3);

@@ -175,7 +175,7 @@ test('a retried payment is deduplicated even after many of its client’s older 
   expect(nodes.held()).toEqual([550, 550, 550]);
 });
 
-test('a retried payment takes effect twice through a coordinator that has not seen it', () => {
+test('a payment is applied twice if it is retried at a coordinator that has not seen the first attempt', () => {
   const nodes = new Cluster(3, { ...ALWAYS_AN_ANSWER, ...NO_REPAIR });
   const id = nodes.invoke(0, pay(100));
   nodes.now += 1;

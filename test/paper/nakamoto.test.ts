@@ -45,7 +45,7 @@ const chainAt = (run: Simulation, host: string) => run.blocks('main').get(host)!
 const outcomes = (run: Simulation) => run.hands.map(({ outcome }) => outcome);
 const lostIn = (run: Simulation) => run.measures().lostWrites.map(({ version }) => version);
 
-describe('the race between 10 % and 90 % of the mining power', () => {
+describe('a mining race between miners with 10 % and 90 % of the hash power', () => {
   const RUNS = PROVE ? 100_000 : 3000;
   /**
    * Probability that a miner with 10 % of the hash power catches up after z = 1 to 6 blocks: exact (Rosenfeld 2014),
@@ -53,10 +53,16 @@ describe('the race between 10 % and 90 % of the mining power', () => {
    */
   const EXACT = [0.2, 0.056, 0.01712, 0.005456, 0.0017818, 0.0005914];
   const PRINTED = [0.2045873, 0.0509779, 0.0131722, 0.0034552, 0.0009137, 0.0002428];
-  /** Abandon a race once the 10 % miner is this many blocks behind: it would catch up only once in 9^8. */
+  /**
+   * Stop simulating once the miner with 10 % of the power is this many blocks behind. Its chance of catching up is then
+   * only 1 in 9^8.
+   */
   const HOPELESS = 8;
 
-  /** Races a 10 % against a 90 % miner. Returns the latter's chain height when it last had no lead. */
+  /**
+   * Races a miner with 10% of the power against one with 90%. Returns the height of the stronger miner's chain at the
+   * last moment when it was not ahead.
+   */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -84,7 +90,8 @@ describe('the race between 10 % and 90 % of the mining power', () => {
           return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
-      // With PROVE, there are enough races to show that the Bitcoin paper's approximations are off.
+      // The full test run (PROVE) simulates enough races to show that the approximate probabilities printed in the
+      // Bitcoin paper are more than 3 standard deviations off.
       if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
     },
   );
@@ -129,7 +136,7 @@ test('a miner finds its blocks at the same times with and without a partition', 
   expect(minedAt([cut(5 * SECOND), heal(40 * SECOND)])).toEqual(minedAt([]));
 });
 
-describe('after a partition', () => {
+describe('Nakamoto consensus after a partition', () => {
   const UNEVEN = { hashPower: { large: 3 }, confirmations: 2 };
   const apart = (...acts: Intervention[]) =>
     createSimulation(runOf({ scenario: twoMiners(UNEVEN, [cut(1), ...acts, heal(100 * SECOND)]) }));
@@ -154,7 +161,7 @@ describe('after a partition', () => {
     expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
   });
 
-  test('a payment is not counted as undone while a crashed replica’s chain still contains it', () => {
+  test('a payment on a discarded fork is not counted as undone while a crashed replica’s chain still contains it', () => {
     const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
     run.runUntil(110 * SECOND);

@@ -24,7 +24,7 @@ const kindsInFlight = (nodes: Cluster) => [
 ];
 const WITHOUT_N0 = groups([1, 2]);
 
-describe('an acceptor', () => {
+describe('a Paxos acceptor', () => {
   test('rejects a Prepare below its promised ballot, and replies with that ballot', () => {
     const nodes = serial();
     nodes.invoke(0, pay(100));
@@ -108,7 +108,7 @@ describe('an acceptor', () => {
   });
 });
 
-describe('a proposer', () => {
+describe('a Paxos proposer', () => {
   test('waits for a majority in each of four rounds, and answers only after the commit', () => {
     const nodes = serial(5);
     const id = nodes.invoke(0, pay(400));
@@ -169,7 +169,7 @@ describe('a proposer', () => {
     expect(chosenValueSurvives(serial())).toBe(true);
   });
 
-  test('finishes the highest of several accepted proposals (P2c)', () => {
+  test('if several earlier proposals were accepted, it completes the one with the highest ballot (Paxos invariant P2c)', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
     withhold(nodes);
@@ -249,7 +249,7 @@ describe('a proposer', () => {
   });
 });
 
-describe('an operation that writes nothing (CASSANDRA-12126)', () => {
+describe('a Paxos operation that writes nothing (regression tests for Cassandra’s bug CASSANDRA-12126)', () => {
   test.each([
     ['a read', read(), 'ok'],
     ['a declined payment', pay(700), 'declined'],
@@ -279,8 +279,8 @@ describe('an operation that writes nothing (CASSANDRA-12126)', () => {
   });
 });
 
-describe('a retry', () => {
-  test('at another coordinator gets the first reply, even after other writes', () => {
+describe('a retried Paxos request', () => {
+  test('sent to another coordinator gets the same reply as the original request, even after other writes', () => {
     const nodes = serial();
     const id = nodes.perform(0, pay(100));
     nodes.perform(1, pay(50));
@@ -313,7 +313,7 @@ describe('a retry', () => {
   });
 });
 
-describe('LOCAL_SERIAL', () => {
+describe('Paxos within one region (the LOCAL_SERIAL level)', () => {
   const regions = ['west', 'west', 'west', 'east', 'east', 'east'];
   const LOCAL = { read: 'LOCAL_SERIAL', write: 'LOCAL_SERIAL', regions } as const;
 
@@ -330,7 +330,7 @@ describe('LOCAL_SERIAL', () => {
     ['one region', 1, ['declined', 'ok']],
     ['two regions', 3, ['ok', 'ok']],
   ])(
-    'two concurrent payments of 400 from a balance of 600 in %s both succeed only if their regions differ',
+    'of two concurrent payments of 400 from a balance of 600, both succeed only if made in different regions: %s',
     (_, rival, outcomes) => {
       const nodes = serial(6, LOCAL);
       const ids = [nodes.invoke(0, pay(400)), nodes.invoke(rival, pay(400))];

@@ -15,9 +15,15 @@ vi.setConfig({ testTimeout: 900_000 });
 
 interface SmokeCheck {
   readonly runs: number;
-  /** Published rows that must be within tolerance after `runs` runs; the rest must only not be contradicted. */
+  /**
+   * Ids of the published results that the estimate must match within tolerance after `runs` runs. For all other
+   * published results, it is enough that the estimate does not contradict them.
+   */
   readonly settles: readonly string[];
-  /** A deliberate change to one scenario that `runs` runs must detect. */
+  /**
+   * The name of a scenario, and a function that deliberately breaks it. With only `runs` runs, the experiment must
+   * notice that the results then differ from the published ones.
+   */
   readonly mistake: readonly [scenario: string, change: (right: Scenario) => Scenario];
 }
 
@@ -77,7 +83,10 @@ function part({ published, scenarios }: Experiment, name: string) {
 }
 type Part = ReturnType<typeof part>;
 
-/** Returns the published rows that differ from the measurements by over 4 standard deviations. */
+/**
+ * Runs the experiment, and returns the paper's result rows that the measurements contradict by over 4 standard
+ * deviations. The rows listed in `settles` must fit within 2.
+ */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
   const [usual, wide] = [estimateRows(asked, samples, 2), estimateRows(asked, samples, 4)];
@@ -89,23 +98,26 @@ function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   });
 }
 
-/** This experiment runs only with PROVE=1: it needs the most runs and differs from pbs-ssd only in its delays. */
+/**
+ * The id of the experiment that runs only with PROVE=1. It needs the most runs, and differs from the `pbs-ssd`
+ * experiment only in its delays.
+ */
 const LONG = 'pbs-disk';
 const SELECTED = EXPERIMENTS.filter(({ id }) => process.env['PROVE'] || id !== LONG);
 
 describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const))(
-  '%s',
+  'reproducing the published results of the experiment %s',
   (id, experiment) => {
     const few = SMOKE_CHECKS[id]!;
 
-    test('a short sample of runs contradicts no published number @prove', () => {
+    test('a small sample of simulated runs is consistent with every result published for this experiment @prove', () => {
       const rows = experiment.published.map(({ row }) => row);
       expect(rows).toEqual(expect.arrayContaining([...few.settles]));
       const names = Object.keys(experiment.scenarios);
       expect(names.flatMap((name) => contradicted(part(experiment, name), few))).toEqual([]);
     });
 
-    test('a short sample of runs detects a deliberately wrong scenario @prove', () => {
+    test('a few runs of a deliberately wrong scenario are enough to contradict the published results @prove', () => {
       const [name, change] = few.mistake;
       const right = part(experiment, name);
       const wrong = { ...right, scenarios: { [name]: change(right.scenarios[name]!) } };
@@ -118,20 +130,25 @@ test.each([
   ['fits', 104, 101, 107],
   ['differs', 106, 105.5, 106.5],
   ['differs', 130, 110, 190],
-  // Undecided (`open`): the estimate is out of tolerance, but its confidence interval is partly within.
+  // The expected rating is `open` (undecided): the estimate of 106 is outside 100 ± 5%, but its confidence interval,
+  // 103 to 109, is partly inside.
   ['open', 106, 103, 109],
-  // Undecided (`open`): the estimate is exact, but its confidence interval is too wide.
+  // These rows are rated `open` (undecided): the estimate equals the published value, but its confidence interval is
+  // too wide to confirm the match.
   ['open', 100, 90, 112],
   ['open', 100, 98, Infinity],
 ] as const)(
-  'a published value of 100 ± 5 %% is rated %s for an estimate of %f with the interval %f to %f',
+  'against a published 100 ± 5 %%, the rating is %s for the estimate %f with a confidence interval from %f to %f',
   (fit, value, low, high) => {
     const row = { ...EXPERIMENTS[0]!.published[0]!, value: 100, tolerance: 0.05 };
     expect(fitOf(row, { row: row.row, estimate: { value, low, high, count: 9 } })).toBe(fit);
   },
 );
 
-/** Limit on runs, as a multiple of the experiment's default count. A row still undecided at the limit fails. */
+/**
+ * An experiment may use up to this many times its default number of runs. If that is not enough to tell whether a
+ * result matches the published value, the test fails.
+ */
 const MAX_RUNS_FACTOR = 60;
 
 /** Adds runs, up to `most`, until each published row is clearly within or outside its tolerance. */
@@ -158,7 +175,7 @@ const PARTS = EXPERIMENTS.flatMap((experiment) =>
 );
 
 test.runIf(process.env['PROVE']).each(PARTS)(
-  '%s, %s: reproduces every published number within its tolerance',
+  'experiment %s, scenario %s: reproduces every published number within its tolerance',
   async (_, name, experiment) => {
     const asked = part(experiment, name);
     const samples = await settle(asked, experiment.runs * MAX_RUNS_FACTOR);
@@ -173,7 +190,10 @@ const FOLDER = new URL('scenarios/', import.meta.url);
 const scenarioOf = (file: string): Scenario =>
   valueOf(loadScenario(readFileSync(new URL(file, FOLDER), 'utf8')));
 
-/** No published table covers this scenario; wars.test.ts checks it against the WARS model. */
+/**
+ * The one scenario file that the next test skips, because no published table covers it. wars.test.ts checks it against
+ * the WARS model of quorum staleness instead.
+ */
 const WAN = 'pbs-wan-r1-w1.json';
 
 test.each(readdirSync(FOLDER).filter((file) => file !== WAN))(

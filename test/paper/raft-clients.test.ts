@@ -72,7 +72,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
   });
 });
 
-describe('sessions (§8, dissertation 6.3)', () => {
+describe('Raft client sessions, which deduplicate retries (§8, dissertation 6.3)', () => {
   test('a retried operation applies once and gets the same reply', () => {
     const cluster = elected({ size: 3, initial: { x: 500 } });
     const id = cluster.perform(0, pay(100), 0, 4);
@@ -151,7 +151,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(cluster.value(0)).toBe(500);
   });
 
-  test('a leaderless replica counts its reachable peers afresh each time it probes them', () => {
+  test('a replica without a leader counts its reachable peers from zero at each probe, ignoring earlier probes', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.perform(0, read);
     cluster.now = 100_000;
@@ -290,7 +290,7 @@ describe('Raft client requests without a reachable leader', () => {
   });
 });
 
-describe('registers', () => {
+describe('register operations under Raft', () => {
   test('a declined payment changes nothing and reports the balance that it read', () => {
     const cluster = elected({ size: 3, initial: { x: 500 } });
     const id = cluster.perform(0, pay(900));

@@ -9,7 +9,10 @@ const MS = 1000;
 const BALANCE = 100_000;
 const PLACES = ['dadar', 'thane', 'panvel'];
 
-/** Three sites 2 ms apart, each with a paying client and a disk latency of `disks[i]` ms. The first leads. */
+/**
+ * A scenario with three sites, 2 ms apart. Site i has a client that makes payments, and a disk with a latency of
+ * `disks[i]` ms. The first site is the Raft leader.
+ */
 function slowDiskScenario(disks: number[], gap: number, timeline: Intervention[] = []): Scenario {
   return scenarioFrom({
     name: 'slow-disks',
@@ -48,14 +51,15 @@ const played = (scenario: Scenario): Simulation => simulated({ scenario, seed: 3
 
 test('a payment takes one disk write plus the network round trips', () => {
   const { latency } = played(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
-  // 25 ms for the disk write plus 4 ms per round trip: one from the leader's site, two from the others.
+  // Expect 25 ms for the disk write plus 4 ms per round trip. A payment takes one round trip if it is made at the
+  // leader's site, and two otherwise.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });
 
 test('no acknowledged write is lost when all hosts crash, whatever the timing', () => {
-  // Only the second disk is fast. A leader that wrongly counted itself before its fsync would then usually
-  // acknowledge a write with just one durable replica.
+  // Only the second host has a fast disk. If the leader wrongly counted itself towards the majority before its own
+  // fsync, it would usually acknowledge a write that only that host had stored.
   let confirmed = 0;
   for (let at = 1500; at < 1600; at += 7) {
     const timeline = PLACES.flatMap((host, i) => outage(host, (at + 2 * i) * MS, (at + 300) * MS));

@@ -235,7 +235,7 @@ test('dissertation 6.2 (CheckQuorum): a leader without a majority for an electio
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('dissertation 6.2 (CheckQuorum): the step-down timeout counts from sending the last majority-acknowledged heartbeat', () => {
+test('dissertation 6.2 (CheckQuorum): a leader’s step-down timer runs from when it sent the last heartbeat that a majority acknowledged', () => {
   const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');

@@ -30,7 +30,7 @@ describe('joint consensus (§6)', () => {
     ['a majority of the old group alone', [0, 1], false],
     ['majorities of both', [0, 1, 3], true],
   ])(
-    'with %s reachable (%s), whether commits and elections succeed is %s',
+    'when the leader reaches %s (replicas %s), it can commit and be re-elected: %s',
     (_, reached, decides) => {
       const cluster = three();
       cluster.cut(
@@ -40,7 +40,7 @@ describe('joint consensus (§6)', () => {
       cluster.configure(ALL);
       cluster.perform(0, write(7));
       expect(cluster.replies).toHaveLength(decides ? 1 : 0);
-      // The leader steps down, then starts an election.
+      // Force a new election: the first timeout makes the leader step down, and the second makes it a candidate.
       cluster.timeout(0);
       cluster.now = 400_000;
       cluster.timeout(0);
@@ -83,7 +83,7 @@ describe('single-server membership changes (dissertation 4.1)', () => {
     expect(groups(cluster, 1)).toEqual([[0, 1, 2]]);
   });
 
-  test('a change waits until the leader commits an entry of its own term (the 2015 bug)', () => {
+  test('a new leader changes membership only after committing an entry of its own term (fixes the bug reported in 2015)', () => {
     const cluster = three({ ...single, preVote: false });
     cluster.crash(0);
     cluster.configure(ALL);
@@ -108,14 +108,15 @@ test('a new leader that missed the latest membership request does not revert it'
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a membership request that a stale leader took for a no-op is applied when it is re-elected', () => {
+test('a stale leader that saw nothing to change in a membership request still applies it after being re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // The partitioned n0 still thinks that these three are the voters, so it sees nothing to change.
+  // Replica 0 is cut off and still believes that the voters are 0, 1 and 2, so it treats this request as changing
+  // nothing.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);
@@ -142,7 +143,8 @@ test('dissertation 4.2.2: a leader commits its own removal without counting itse
   cluster.configure([1, 2]);
   for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // n1 gets the entry that removes the leader n0, but cannot commit it: n0 itself no longer counts.
+  // Replica 1 receives the entry that removes the leader, replica 0. That is not enough to commit the entry, because
+  // the leader no longer counts itself.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');
@@ -162,13 +164,16 @@ test('a non-voter does not start an election', () => {
   expect(cluster.state(2).role.kind).toBe('follower');
 });
 
-test.each([1, 2])('a sole voter in a cluster of %i passes CheckQuorum by itself', (size) => {
-  const cluster = elected({ size, settings: { voters: [0] } });
-  cluster.seats[0]!.timers.delete('election');
-  cluster.now = 100_000;
-  cluster.timeout(0, 'heartbeat');
-  expect(cluster.seats[0]!.timers.has('election')).toBe(true);
-});
+test.each([1, 2])(
+  'a leader that is the only voter in a cluster of %i satisfies CheckQuorum without hearing from any peer',
+  (size) => {
+    const cluster = elected({ size, settings: { voters: [0] } });
+    cluster.seats[0]!.timers.delete('election');
+    cluster.now = 100_000;
+    cluster.timeout(0, 'heartbeat');
+    expect(cluster.seats[0]!.timers.has('election')).toBe(true);
+  },
+);
 
 test('dissertation 4.1: truncating a configuration entry restores the previous configuration', () => {
   const cluster = three({ preVote: false });

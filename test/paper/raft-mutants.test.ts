@@ -25,7 +25,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Raft paper, Figure 8. The 65 old-term entries overflow one message, so most arrive before the no-op.
+  // Reproduces Figure 8 of the Raft paper. The 65 old-term entries do not fit in one message, so followers receive most
+  // of them before the new leader's own no-op entry.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {
@@ -75,7 +76,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return brokenIn(cluster);
     },
   },
-  // The majority is the leader and one follower; the leader crashes before its own fsync.
+  // The leader counts its own copy of an entry before syncing it to disk, and so commits with just one follower. It
+  // then crashes and loses that copy.
   'leader-counts-before-sync': {
     breaks: 'Leader Completeness',
     options: { size: 3, settings: { preVote: false } },
@@ -115,7 +117,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.inFlight.length = 0;
       cluster.timeout(1);
       cluster.exchange(1, 2);
-      cluster.drop(1, 2); // Drops n1's no-op.
+      cluster.drop(1, 2); // Drop the no-op entry that n1 sends as the new leader, so that n1 has not yet committed anything in its own term.
       const id = cluster.invoke(1, read, 1);
       if (cluster.inFlight.some(({ to }) => to === 2)) cluster.exchange(1, 2);
       return staleIn(cluster, id, 7);
@@ -196,7 +198,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return staleIn(cluster, id, 7);
     },
   },
-  // A known bug in single-server membership changes: of four voters, n0 adds n4 while n1 removes n0.
+  // Reproduces a known bug in Raft's single-server membership changes. Starting from four voters, leader n0 adds n4
+  // while a competing leader, n1, removes n0.
   'membership-before-own-term-commit': {
     breaks: 'Leader Completeness',
     options: {
@@ -213,8 +216,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       for (const id of [2, 3]) cluster.exchange(1, id);
       cluster.cut([0, 3, 4], [1, 2]);
       cluster.stabilize();
-      // n0 needs three timeouts to win: one to step down, one for a term in which n3 has already voted, and one in
-      // `elect`.
+      // Replica 0 needs three timeouts to be elected. The first makes it step down. The second starts a term in which
+      // replica 3 has already voted. The third, which wins, happens inside `elect`.
       cluster.timeout(0);
       cluster.timeout(0);
       cluster.stabilize();
@@ -222,7 +225,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return brokenIn(cluster);
     },
   },
-  // Figure 10 of the Raft paper: disjoint majorities of the old three voters and the new five.
+  // Figure 10 of the Raft paper: without joint consensus, a majority of the three old voters and a majority of the five
+  // new voters need not overlap.
   'direct-switch': {
     breaks: 'Leader Completeness',
     options: { size: 5, settings: { preVote: false, voters: [0, 1, 2] } },
@@ -243,9 +247,12 @@ test.each(RAFT_BUGS)('detects the injected bug %s', (bug) => {
   expect(run(new Cluster({ ...options, bug }))).toContain(breaks);
 });
 
-test.each(RAFT_BUGS)('correct Raft is safe under the schedule for %s', (bug) => {
-  const { options, run } = SCHEDULES[bug];
-  const cluster = new Cluster(options);
-  expect(run(cluster)).toEqual([]);
-  expect(brokenIn(cluster)).toEqual([]);
-});
+test.each(RAFT_BUGS)(
+  'without the bug %s, Raft stays safe under the sequence of events that exposes that bug',
+  (bug) => {
+    const { options, run } = SCHEDULES[bug];
+    const cluster = new Cluster(options);
+    expect(run(cluster)).toEqual([]);
+    expect(brokenIn(cluster)).toEqual([]);
+  },
+);

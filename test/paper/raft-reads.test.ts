@@ -57,7 +57,7 @@ describe('leases (6.4.1)', () => {
   });
 
   test.each(['lives on', 'crashes and comes back'])(
-    'a follower that acknowledged a leader and %s grants no vote until the lease expires',
+    'a follower that has acknowledged the leader grants no vote until the lease expires, when that follower %s',
     (how) => {
       const cluster = elected({ size: 3, settings: { ...lease, preVote: false } });
       cluster.cut([0], [1, 2]);
@@ -74,14 +74,14 @@ describe('leases (6.4.1)', () => {
   );
 });
 
-describe('reads from followers (6.4)', () => {
+describe('Raft reads served by followers (dissertation 6.4)', () => {
   const settings = { reads: 'follower' } as const;
 
   test('a follower answers locally once it has applied the leader’s read index', () => {
     const cluster = elected({ size: 3, settings });
     cluster.invoke(0, write(7));
     cluster.deliver(0, 1);
-    cluster.exchange(0, 2); // The write commits; the commit notice to n1 is dropped next.
+    cluster.exchange(0, 2); // n2 acknowledges the write, which commits it. The next line drops the message that would tell n1 of the commit.
     cluster.drop(0, 1);
     const id = cluster.invoke(1, read, 1);
     cluster.deliver(1, 0, 'forward');

@@ -57,7 +57,7 @@ test('dissertation 10.2.1: the leader counts toward the majority only once the e
   expect(cluster.state(0).commitIndex).toBe(1);
   cluster.sync(0);
   expect(cluster.replies).toMatchObject([{ id, reply: { outcome: 'ok', data: 7 } }]);
-  // The fsync itself must trigger the commit notice to the follower.
+  // The leader's fsync alone must make it tell the follower about the commit, without waiting for a heartbeat.
   cluster.stabilize();
   expect(cluster.value(1)).toBe(7);
 });
@@ -199,7 +199,7 @@ test('§5.3 lost entries are resent after the next heartbeat', () => {
   expect(cluster.value(1)).toBe(2);
 });
 
-test('AppendEntries is attributed to its client request, even when resent; a heartbeat is not', () => {
+test('an AppendEntries message is attributed to the client request that it carries, even when resent, but a heartbeat is not', () => {
   const cluster = elected({ size: 2 });
   const id = cluster.invoke(0, write(7));
   expect(serves(cluster.take(0, 1).message)).toBe(id);
@@ -258,7 +258,7 @@ test('§5.4.2, Figure 8: an entry of an old term is not committed by counting re
   cluster.timeout(0);
   cluster.exchange(0, 1);
   cluster.deliver(0, 1); // The follower rejects this AppendEntries, because it lacks the preceding entry.
-  cluster.exchange(1, 0); // Delivers the first 64 old-term entries.
+  cluster.exchange(1, 0); // One batch carries 64 of the 65 old-term entries, so they reach a majority without any entry of the new term.
   cluster.deliver(1, 0);
   expect(cluster.state(0).role).toMatchObject({ progress: [{}, { match: 65 }, {}] });
   expect(cluster.state(0).commitIndex).toBe(0);

@@ -89,7 +89,8 @@ test('Figure 13 (1) a snapshot from a stale term is rejected with the current te
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
   expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
-  // The reply needs `refused`: a sender that has since become leader of term 9 could not tell otherwise.
+  // The reply must say `refused` explicitly. The term alone is not enough: if the sender has meanwhile become leader of
+  // term 9, it would take the reply for a success.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });
 

@@ -23,7 +23,10 @@ interface Elected {
   readonly term: number;
 }
 
-/** Runs five servers until a leader is elected. All timers start at 0; the first `down` crash at once. */
+/**
+ * Runs five Raft servers until they elect a leader. All election timers start at time 0. `down` is the number of
+ * servers that crash right at the start.
+ */
 function elections(
   seed: number,
   settings: RaftSettings,

@@ -279,7 +279,7 @@ test('Algorithm 1, line 49: a block that forges another block’s id is not deci
   expect(one.state().block).toBe(A);
 });
 
-test('a proposer whose message to itself is dropped prevotes for its proposal at the next heartbeat', () => {
+test('if a proposer’s copy of its own proposal is dropped, it still prevotes for that proposal at the next heartbeat', () => {
   const one = replica(0);
   one.step({ kind: 'invoke', request: payment(1) }, true);
   expect(one.cast()).toEqual([]);

@@ -24,7 +24,10 @@ const REPLICAS = [1, 2, 3];
 const hostsOf = (city: City): string[] => REPLICAS.map((copy) => `${city}-${copy}`);
 const HOSTS = CITIES.flatMap(hostsOf);
 
-/** Client-to-replica latency in µs: the minimum allowed, and subtracted from the results. */
+/**
+ * The latency between a client and its replica, in µs. It is set to the smallest allowed value, and is subtracted from
+ * the measured latencies.
+ */
 const ACCESS = 1;
 const FAULT_AT = ms(2_000);
 /** Elections and failure detection have finished by this time. */
@@ -70,7 +73,7 @@ const levels = (
   write,
   dynamo: { perRegion: 3 },
 });
-/** Raft settings under which the city's first replica times out first and becomes leader. */
+/** Raft settings that make the first replica in `city` the leader, by letting its election timeout fire first. */
 const ledFrom = (city: City): Partial<ServiceSettings> => ({
   mode: 'cp',
   raft: {
@@ -114,7 +117,8 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
     );
     expect(asked.length).toBeGreaterThan(10);
     const answered = asked.filter(({ outcome }) => outcome === 'ok');
-    // In each city either all requests succeed or none do; a mix fails the test.
+    // Null means that the city is unavailable: none of its requests succeeded. If some did, the assertions that follow
+    // require all, or under Paxos most, to succeed.
     if (answered.length === 0) return null;
     // Under Paxos, a request that contends with another for the same wallet restarts and can miss its deadline.
     if (service.write === 'SERIAL') expect(answered.length).toBeGreaterThan(0.8 * asked.length);
@@ -155,11 +159,14 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   ['Raft led from Mumbai', ledFrom('mumbai'), [25, 55, 50], [25, 55, 50]],
   ['Raft led from Delhi', ledFrom('delhi'), [60, 30, 70], [60, 30, 70]],
   ['Raft led from Bengaluru', ledFrom('bengaluru'), [50, 65, 25], [50, 65, 25]],
-])('%s has the calculated latencies without faults', (_, service, check, payment) => {
-  const found = measured(service);
-  expectTimes(found.check, check);
-  expectTimes(found.payment, payment);
-});
+])(
+  'without faults, the simulated latencies of %s match the values calculated from the round-trip times',
+  (_, service, check, payment) => {
+    const found = measured(service);
+    expectTimes(found.check, check);
+    expectTimes(found.payment, payment);
+  },
+);
 
 test('a SERIAL payment takes four QUORUM round trips and a read three; LOCAL_SERIAL needs no other city @prove', () => {
   const serial = measured(levels('SERIAL'));
@@ -194,7 +201,10 @@ const EVERYWHERE: Record<Failure, Times> = {
   'Mumbai and Bengaluru apart': [null, 40, null],
   'Delhi and Bengaluru apart': [30, null, null],
 };
-/** Expected latencies per failure. 'Mumbai off' is omitted: either other city may become leader. */
+/**
+ * Raft's expected latency for each failure, in ms, in Mumbai, Delhi and Bengaluru (null if no request succeeds).
+ * 'Mumbai off' is omitted, because either remaining city may become the leader.
+ */
 const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
   'Delhi off': [25, null, 50],
   'Bengaluru off': [30, 60, null],
@@ -206,7 +216,7 @@ const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
 const failures = Object.keys(FAILURES) as Failure[];
 
 test.each(failures)(
-  'each consistency level has the calculated latencies with %s @prove',
+  'each consistency level’s measured latencies match the calculated ones under the failure “%s” @prove',
   (failure) => {
     const faults = FAILURES[failure];
     for (const level of ['ONE', 'TWO', 'THREE', 'LOCAL_ONE', 'LOCAL_QUORUM'] as const) {
@@ -219,10 +229,13 @@ test.each(failures)(
   },
 );
 
-test.each(failures)('Raft led from Mumbai has the calculated latencies with %s', (failure) => {
-  const { check, payment } = measured(ledFrom('mumbai'), FAILURES[failure]);
-  const calculated =
-    failure !== 'Mumbai off' ? RAFT[failure] : check[1]! < 60 ? [null, 40, 80] : [null, 80, 40];
-  expectTimes(check, calculated as Times);
-  expectTimes(payment, calculated as Times);
-});
+test.each(failures)(
+  'Raft with its leader in Mumbai has the latencies predicted by calculation, in the failure case: %s',
+  (failure) => {
+    const { check, payment } = measured(ledFrom('mumbai'), FAILURES[failure]);
+    const calculated =
+      failure !== 'Mumbai off' ? RAFT[failure] : check[1]! < 60 ? [null, 40, 80] : [null, 80, 40];
+    expectTimes(check, calculated as Times);
+    expectTimes(payment, calculated as Times);
+  },
+);

@@ -21,7 +21,10 @@ const RUNS = process.env['PROVE'] ? 400 : 10;
 interface Model {
   readonly read: number;
   readonly write: number;
-  /** One-way delay samplers in ms per replica: write, write ack, read, read response. */
+  /**
+   * Functions that sample a one-way delay in ms for a replica. There is one for each message of the WARS model: write
+   * (`w`), acknowledgement (`a`), read (`r`) and read response (`s`).
+   */
   readonly legs: Readonly<Record<'w' | 'a' | 'r' | 's', (copy: number) => number>>;
   readonly copies: number;
   readonly after: readonly number[];
@@ -33,7 +36,10 @@ interface Outcome {
   readonly write: Float64Array;
 }
 
-/** Monte Carlo trials as the paper describes them, without the simulator. */
+/**
+ * Runs Monte Carlo trials of the WARS model of quorum latency and staleness (Bailis et al., VLDB 2012) directly,
+ * without the simulator.
+ */
 function wars({ read, write, legs, copies, after }: Model): Outcome {
   const all = Array.from({ length: copies }, (_, copy) => copy);
   const fresh = after.map(() => 0);
@@ -141,14 +147,14 @@ test.each([
   [3, 2, 1],
   [5, 2, 3],
 ])(
-  'the engine matches the WARS model at N=%i R=%i W=%i with a distinct delay per leg @prove',
+  'the simulator matches the WARS staleness model at N=%i R=%i W=%i when each of the four message delays differs @prove',
   (copies, read, write) => {
     const predicted = wars({ read, write, legs: LEGS, copies, after: AFTER });
     expect(differing(systemOf(copies, read, write), rowsOf(predicted, AFTER))).toEqual([]);
   },
 );
 
-test('detects a model with the write-ack and read-response delays swapped @prove', () => {
+test('the comparison with the simulator fails for a staleness model whose write-ack and read-response delays are swapped @prove', () => {
   const legs = { ...LEGS, a: LEGS.s, s: LEGS.a };
   const predicted = wars({ read: 2, write: 1, legs, copies: 3, after: AFTER });
   expect(differing(systemOf(3, 2, 1), rowsOf(predicted, AFTER))).not.toEqual([]);
@@ -166,7 +172,8 @@ test('the engine matches the WARS model across three datacentres 75 ms apart @pr
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Move the reader to the next city once per trial; each trial samples replica 0 first.
+    // The delay of a read request to replica `to`. Every trial samples replica 0 first, so that is when the reader
+    // moves on to the next city.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);

@@ -12,7 +12,7 @@ const brokenIn = ({ rungs }: ModelReport): ConsistencyModel[] =>
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
 
-test.each(PINNED_RUNS)('$what', ({ run, broken }) => {
+test.each(PINNED_RUNS)('a pinned run violates exactly the expected consistency models: $what', ({ run, broken }) => {
   const simulation = createSimulation(run);
   simulation.runUntil(simulation.scenario.duration);
   const { rungs } = modelReportOfRun(simulation);
@@ -42,7 +42,7 @@ test('diverged replicas violate eventual consistency only once they have had tim
   expect(over.rungs.eventual).toMatchObject({ verdict: 'violated', basis: 'state' });
 });
 
-test('for each model, some example violates it while satisfying the next weaker one', () => {
+test('for each consistency model, some example history violates it but satisfies the next weaker model', () => {
   const all = [...PINNED_RUNS, ...PINNED_HISTORIES].map(({ broken }) => broken);
   for (const stronger of CONSISTENCY_MODELS) {
     const breaking = all.filter((broken) => broken.includes(stronger));

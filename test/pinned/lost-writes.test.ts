@@ -16,7 +16,7 @@ function lost(run: Pick<Run, 'scenario' | 'mode' | 'interventions'>) {
   return { ...counts, sum: found.reduce((sum, { at, version }) => sum + at + version, 0) };
 }
 
-test('the lost writes match recorded values when a replica is down for longer than the hint window', () => {
+test('the lost writes match a saved baseline when a replica is down for longer than hints are kept for it', () => {
   const host = 'vashi';
   const interventions = [
     { kind: 'crash', at: 12_000_000, host },

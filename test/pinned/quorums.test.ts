@@ -34,7 +34,7 @@ function outcomes({ history, scenario }: Simulation): unknown[][] {
 
 const setting = (path: string, value: string): Run['settings'] => [{ path, value }];
 
-describe.each(['half-done-write', 'unknown-write-surfaces'])('%s', (name) => {
+describe.each(['half-done-write', 'unknown-write-surfaces'])('the saved quorum run %s', (name) => {
   const run = saved(name);
 
   test('uses strict quorums with R + W > N', () => {
@@ -50,7 +50,7 @@ describe.each(['half-done-write', 'unknown-write-surfaces'])('%s', (name) => {
     expect(violations.map(({ kind }) => kind)).toEqual(['backwards']);
   });
 
-  test('is linearizable with blocking read repair, and under Raft', () => {
+  test('the same run becomes linearizable if read repair is blocking, or if the mode is CP (Raft)', () => {
     const repaired = { ...run, settings: setting('services.main.readRepair', 'blocking') };
     expect(simulated(repaired).measures().verdict).toBe('ok');
     const agreed = { ...run, settings: setting('services.main.mode', 'cp') };
@@ -84,10 +84,10 @@ test('write of unknown outcome: a timed-out write is invisible, then visible, th
   expect(simulation.history[0]!.why).toBe('timed-out');
 });
 
-describe('violation text', () => {
+describe('the text that explains a linearizability violation', () => {
   const explanationOf = (name: string) => violationProofs(simulated(saved(name)))[0];
 
-  test('names the client that read the new balance and the one that later read the old', () => {
+  test('the explanation names the client that read the new balance and the one that later read the old balance', () => {
     expect(explanationOf('half-done-write')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
       cause: 'Replication lag, not a partition: the message about Meera’s ₹100 had not yet reached the replica in BKC, which answered BKC’s till without it.',
@@ -95,7 +95,7 @@ describe('violation text', () => {
     });
   });
 
-  test('explains a read of a balance whose payment was never acknowledged', () => {
+  test('explains a stale read that follows a read which saw an unacknowledged payment', () => {
     expect(explanationOf('unknown-write-surfaces')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later Nariman Point’s till saw the older ₹600.',
       cause:

@@ -75,14 +75,16 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       });
 
       const { sent, died } = messagesOf(columns, meters.samples);
-      // The rates of complete columns, times their duration, must sum to the message totals.
+      // Each chart column shows messages per second. Summed over the complete columns and multiplied by the seconds per
+      // column, these rates must equal the simulation's message totals.
       const whole = Math.floor(now / columns.step);
       const until = simulated(crowd(mode), whole * columns.step);
       const seconds = columns.step / SECOND;
       const total = (rates: readonly (number | null)[]): number =>
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
       const { messages } = until;
-      // Messages sent at time 0 belong to the first column.
+      // Messages sent at time 0 are counted in the chart's first column, so expect 0 when no column is complete yet
+      // (`whole === 0`).
       expect([total(sent), total(died)]).toEqual(
         whole === 0 ? [0, 0] : [messages.sent, messages.lost],
       );
@@ -137,7 +139,7 @@ test('the chart shades a fault’s interval exactly while a fault of that kind i
   });
 });
 
-test('the chart stops shading a pause when the host crashes, and clock skew when the clock is restored', () => {
+test('a chart’s shaded band for a paused host ends when it crashes, and the band for clock skew ends when the clock is reset', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,

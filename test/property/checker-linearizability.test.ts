@@ -24,35 +24,40 @@ test.each([
   });
 });
 
-// The checker discards old updates that a witness may need, so histories are short or update-free.
+// A witness is the set of operations that proves a violation. The checker discards old updates that a witness may need,
+// so these histories are either short or free of updates.
 test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
-])('the witness is non-linearizable by itself, with %o', (shape) => {
-  let found = 0;
-  forAll(3000, numbers, (ns) => {
-    const checker = new RegisterChecker();
-    const events = historyFrom(ns, shape);
-    for (const event of events) {
-      const violation = checker.push(event);
-      if (!violation) continue;
-      found++;
-      const proof = new Set(violation.operations);
-      const told = events.slice(0, event.index + 1);
-      expect(linearizable(told.filter(({ operation }) => proof.has(operation)))).toBe(false);
-      expect(violation.operations).toContain(violation.blame);
-      expect(violation.operations.length).toBeLessThanOrEqual(8);
-      return;
-    }
-  });
-  expect(found).toBeGreaterThan(300);
-});
+])(
+  'the operations reported as a violation’s witness are non-linearizable on their own, for random histories with %o',
+  (shape) => {
+    let found = 0;
+    forAll(3000, numbers, (ns) => {
+      const checker = new RegisterChecker();
+      const events = historyFrom(ns, shape);
+      for (const event of events) {
+        const violation = checker.push(event);
+        if (!violation) continue;
+        found++;
+        const proof = new Set(violation.operations);
+        const told = events.slice(0, event.index + 1);
+        expect(linearizable(told.filter(({ operation }) => proof.has(operation)))).toBe(false);
+        expect(violation.operations).toContain(violation.blame);
+        expect(violation.operations.length).toBeLessThanOrEqual(8);
+        return;
+      }
+    });
+    expect(found).toBeGreaterThan(300);
+  },
+);
 
 test('a cloned checker and its original evolve independently @prove', () => {
   const verdicts = (checker: RegisterChecker, events: readonly HistoryEvent[]) =>
     events.map((event) => checker.push(event));
   forAll(1000, numbers, numbers, fc.nat(100), (ns, other, share) => {
-    // Two histories share a prefix. The clone consumes the second before the original continues.
+    // Builds two histories with a common prefix, after which the checker is cloned. The clone checks the rest of
+    // `branch`, and only then does the original check the rest of `events`.
     const events = historyFrom(ns);
     const common = ns.slice(0, Math.floor((ns.length * share) / 100));
     const branch = historyFrom([...common, ...other]);
@@ -137,7 +142,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('an operation pending during a violation does not determine the value from which checking resumes', () => {
+test('after a violation, the checker does not take the register’s new value from an operation that was already pending', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -145,7 +150,8 @@ test('an operation pending during a violation does not determine the value from 
   expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
   expect(told.run(3, 'read', 2)).toBeUndefined();
-  // Update 11 was pending during the violation, so it may have read either conflicting version.
+  // after a violation, the checker does not assume which conflicting version is current from an operation that
+  // overlapped it
   expect(told.ok(11, 'update', 1)).toBeUndefined();
   expect(told.run(4, 'read', 11)).toBeUndefined();
   expect(told.run(5, 'read', 2)).toBe('stale');
@@ -153,10 +159,12 @@ test('an operation pending during a violation does not determine the value from 
 
 test('rejects a read of a version overwritten so long ago that the checker has discarded it', () => {
   const told = new CheckerDriver();
-  // Consecutive ids, as a run assigns them to one client.
+  // Overwrite the key 3,000 times, so that the checker discards the early versions. The operation ids are consecutive,
+  // like those of one client in a real run.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // After a violation the value is unknown, so one old version (8) is accepted, but not a second (9).
+  // After a violation, the checker no longer knows the register's value. So it accepts a read of any one old version
+  // (8), but then not a read of a different one (9).
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -175,7 +183,8 @@ test('a witness includes every update in the chain between the conflicting versi
   const told = new CheckerDriver();
   for (const id of [2, 3, 9]) told.invoke(id, 'update');
   told.run(1, 'update', 0);
-  // Version 9 is read after update 1 completed and before update 4 is invoked.
+  // Operation 10 reads the version written by update 9. It runs after update 1 has completed and before update 4 is
+  // invoked.
   told.run(10, 'read', 9);
   told.ok(2, 'update', 1);
   told.ok(3, 'update', 2);
@@ -188,14 +197,15 @@ test.each([
   ['read', true, [1, 2, 3]],
   ['followed', false, [1, 3, 4]],
 ])(
-  'the witness of a fork from a discarded version includes the operation that %s the first update',
+  'when a version that the checker has discarded is updated twice, the proof cites the operation that %s the first update',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);
     if (read) told.run(2, 'read', 1);
     told.run(4, 'update', 1);
     told.invoke(3, 'update');
-    // The checker now holds four versions, so it discards the oldest two.
+    // After this read the checker is tracking four versions, which makes it discard the oldest two. The pending update
+    // then reports that it read version 0, one of those discarded.
     told.run(5, 'read', 4);
     expect(told.ok(3, 'update', 0)).toBe('fork');
     expect(told.last!.operations).toEqual(proof);

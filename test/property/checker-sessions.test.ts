@@ -74,7 +74,7 @@ test('a session guarantee’s verdict goes from unknown to ok after one checkabl
 });
 
 describe('session guarantee violations', () => {
-  test('read your writes: a client reads the balance from before its own acknowledged payment', () => {
+  test('read your writes is violated if a client reads the balance from before its own acknowledged payment', () => {
     const driver = new SessionDriver();
     const paid = driver.update(0, 'wallet', INITIAL);
     const blame = driver.read(0, 'wallet', INITIAL);
@@ -136,7 +136,8 @@ describe('session guarantee violations', () => {
   test('dependencies between clients are checked only for the first 32 clients', () => {
     const kinds = [31, 32].map((client) => {
       const driver = new SessionDriver();
-      // A version written before checking began has unknown dependencies.
+      // First read a version that was written before checking began, so that the checker does not know its
+      // dependencies.
       driver.read(client, 'shop', operationId(0, 9));
       driver.update(0, 'wallet', INITIAL);
       driver.read(client, 'shop', driver.update(0, 'shop', INITIAL));
@@ -156,7 +157,7 @@ describe('histories that session guarantees allow', () => {
     expect(driver.kinds).toEqual([]);
   });
 
-  test('reading a concurrent version gives the verdict unknown', () => {
+  test('read-your-writes is unknown, not violated, if a client reads a version written concurrently with its own', () => {
     const driver = new SessionDriver();
     const mine = driver.update(0, 'wallet', INITIAL);
     const theirs = driver.update(1, 'wallet', INITIAL);
@@ -173,20 +174,21 @@ describe('histories that session guarantees allow', () => {
     expect(mine).not.toBe(theirs);
   });
 
-  test('the servers’ version order decides a session check between concurrent versions', () => {
+  test('if two versions are concurrent, the servers’ version order decides whether read-your-writes was violated', () => {
     for (const sign of [-1, 0, 1]) {
       const driver = new SessionDriver((a, b) => sign * (a - b));
       driver.update(0, 'wallet', INITIAL);
       const theirs = driver.update(1, 'wallet', INITIAL);
       driver.read(0, 'wallet', theirs);
-      // Client 1's version has the higher id, so it counts as older than client 0's own only if `sign < 0`.
+      // The servers order versions by `sign * (a - b)` on their ids. Client 0 read client 1's version, which has the
+      // higher id. So the read is older than client 0's own write only if `sign < 0`.
       expect(driver.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
       const { undecided } = driver.checker.status(0)['read-your-writes'];
       expect(undecided).toBe(sign === 0 ? 1 : 0);
     }
   });
 
-  test('a version read before its write completes is ordered once the write completes', () => {
+  test('a version that is read before its write completes still counts in later monotonic-reads checks', () => {
     const driver = new SessionDriver();
     const slow = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } });
     const next = driver.update(1, 'wallet', slow);
@@ -317,7 +319,7 @@ test.each([
   ['answers alone', false],
   ['the servers’ order', true],
 ] as const)(
-  'using %s, the checker finds the same violations as the oracle @prove',
+  'when it orders versions by %s, the session checker finds the same violations as the reference implementation @prove',
   (_, ordered) => {
     const seen = new Set<string>();
     forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {

@@ -81,7 +81,7 @@ function replay<S extends object>(kind: Crdt<S>, steps: readonly Step[]): S[] {
 
 function laws<S extends object>(name: string, kind: Crdt<S>): void {
   describe(name, () => {
-    test('join is commutative, associative and idempotent', () => {
+    test('a CRDT’s join is commutative, associative and idempotent', () => {
       forAll(stepLists, (steps) => {
         const [a, b, c] = replay(kind, steps) as [S, S, S];
         const { join } = kind;
@@ -152,23 +152,26 @@ describe('three replicas insert text concurrently at the same position', () => {
           .toReversed()
           .map((sign) => [sign, first] as const),
     ],
-  ])('typed %s, the words do not interleave and all merge orders agree', (_, typed) => {
-    const cities = WORDS.map((word, city) =>
-      typed(word).reduce<text.TextCharacters>(
-        (letters, [sign, at], i) =>
-          text.insert(letters, [sign], text.before(letters, at), [city, 100 + i]),
-        start,
-      ),
-    );
-    for (const order of [
-      [0, 1, 2],
-      [2, 0, 1],
-      [1, 2, 0],
-    ]) {
-      const all = order.map((i) => cities[i]!).reduce(text.join);
-      expect(text.textOf(all)).toBe('Diwali: laddoos diyas flowers ');
-    }
-  });
+  ])(
+    'if the words are typed %s, their letters do not interleave, and every merge order gives the same text',
+    (_, typed) => {
+      const cities = WORDS.map((word, city) =>
+        typed(word).reduce<text.TextCharacters>(
+          (letters, [sign, at], i) =>
+            text.insert(letters, [sign], text.before(letters, at), [city, 100 + i]),
+          start,
+        ),
+      );
+      for (const order of [
+        [0, 1, 2],
+        [2, 0, 1],
+        [1, 2, 0],
+      ]) {
+        const all = order.map((i) => cities[i]!).reduce(text.join);
+        expect(text.textOf(all)).toBe('Diwali: laddoos diyas flowers ');
+      }
+    },
+  );
 });
 
 test('editing a long text takes linear, not quadratic, time', () => {
@@ -233,7 +236,7 @@ describe('counting acknowledged characters missing from a text', () => {
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('gives zero after a full merge, and at most the undelivered characters otherwise', () => {
+  test('gives zero once all replicas are merged, and for one replica at most the characters typed at the others', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
     forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {

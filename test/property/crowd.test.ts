@@ -32,7 +32,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
     ['mumbai-island-cut', 'cp', '761613a39bf2d516'],
     ['mumbai-island-cut', 'ap', '309bfe3b9e9bb047'],
   ] as const)(
-    '%s under %s keeps its recorded trace hash without background clients @prove',
+    'the scenario %s in mode %s still gives its recorded trace hash when there are no background clients @prove',
     (name, mode, hash) => {
       const simulation = simulated(crowded(0, { scenario: name, mode }), 60_000_000);
       expect(simulation.traceHash()).toBe(hash);
@@ -54,7 +54,8 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
       const [alone, among] = [randomDraws(0), randomDraws(12)];
       expect(among.size).toBeGreaterThan(alone.size * 1.5);
       for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
-      // Keys of the random latency draws on the access links of clients 0 and 1.
+      // Each key identifies one random draw. These are the latency draws for the access links of clients 0 and 1; they
+      // must still occur when background clients are added.
       const access = [...alone.keys()].filter((key) => /^access [01] /.test(key));
       expect(access.length).toBeGreaterThanOrEqual(4);
       expect(access.filter((key) => !among.has(key))).toEqual([]);

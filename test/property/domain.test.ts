@@ -15,7 +15,7 @@ import type { Row } from './history-rows.ts';
 const operationsFrom = (...rows: readonly Row[]) => operationsOf(eventsOfRows(rows));
 const move = (from: string, to: string, amount: number) => ({ from, to, amount });
 
-describe('bank invariant', () => {
+describe('the bank invariant that the total of all accounts stays constant', () => {
   const init: Accounts = { a: 50, b: 50, c: 0 };
 
   test('a read that sees half of a transfer violates the total and blames that transfer', () => {
@@ -48,7 +48,8 @@ describe('bank invariant', () => {
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // `worst` is the first read with the largest error in its total; a missing account does not add to it.
+    // `worst` is the read whose total is furthest from the expected one, and the earliest such read on a tie. The read
+    // `missing` omits an account but has the right total, so it does not count as worst.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
@@ -78,13 +79,14 @@ describe('bank invariant', () => {
     expect(judgeBank(init, later).verdict).toBe('ok');
   });
 
-  test('an unexplained total after 10,000 transfers is a violation that blames no transfer', () => {
+  test('a read of a wrong total after 10,000 transfers is reported as a violation, without blaming any transfer', () => {
     const transfers = Array.from({ length: 10_000 }, (_, i) =>
       done(1, 'transfer', i % 2 ? move('a', 'b', 10) : move('b', 'a', 10)),
     );
     const off = operationsFrom(...transfers.flat(), ...didRead(2, { a: 50, b: 50, c: 1 }));
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
-    // `blame` is empty: even 40 transfers have too many subsets to search for the half-applied ones.
+    // Even with only 40 transfers, `blame` stays empty: there are too many subsets to search for the half-applied
+    // transfers that would explain the total.
     const few = operationsFrom(...transfers.slice(0, 40).flat(), ...didRead(2, { ...init, c: 1 }));
     expect(judgeBank(init, few)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
   });
@@ -104,7 +106,7 @@ describe('bank invariant', () => {
     ).toEqual([3]);
   });
 
-  test('blames at least one and at most as many transfers as were half-applied', () => {
+  test('a violation blames at least one transfer, and no more than the number of half-applied transfers', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -204,7 +206,7 @@ describe('grow-only set invariant', () => {
   });
 });
 
-describe('counter invariant', () => {
+describe('checking reads of a counter against its adds', () => {
   test('a read must lie between the sum of acknowledged adds and the sum of invoked adds', () => {
     const few = operationsFrom(...done(1, 'add', 5), ...didRead(2, 3));
     expect(judgeCounter(0, few)).toMatchObject({
@@ -215,7 +217,7 @@ describe('counter invariant', () => {
     expect(judgeCounter(0, many).first).toMatchObject({ found: 6, expected: 5 });
   });
 
-  test('a read must include exactly some subset of the pending adds', () => {
+  test('a read is valid only if the increments that it includes add up to some subset of the pending adds', () => {
     const open: Row[] = [
       [1, 'invoke', 'add', 5],
       [2, 'invoke', 'add', 10],
@@ -227,7 +229,7 @@ describe('counter invariant', () => {
     expect(between.first).toMatchObject({ found: 12, expected: 10, blame: [0, 1] });
   });
 
-  test('with too many pending adds to enumerate, only the bounds are checked', () => {
+  test('with too many pending adds to try every subset, a read need only lie between the lowest and highest possible sum', () => {
     const open = [-2000, -3, ...Array.from({ length: 50 }, (_, at) => at + 1)].map(
       (amount, at): Row => [at, 'invoke', 'add', amount],
     );
@@ -257,7 +259,8 @@ test('detects an id that was generated twice', () => {
     first: { at: 2, blame: [0], of: '"n1-1"', found: 2, expected: 1 },
   });
   expect(judgeUniqueIds(operations.slice(0, 2)).verdict).toBe('ok');
-  // Failed requests produce no id. The duplicate is the operation that completes second.
+  // Two more cases follow. Failed requests produce no id, so there is nothing to check. And of two concurrent requests
+  // that return the same id, the one that completes second is reported.
   const refused: Row[] = [
     [1, 'invoke', 'generate'],
     [1, 'fail', 'generate'],

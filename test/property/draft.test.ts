@@ -159,7 +159,8 @@ test.each(SOUND)('a rename keeps the draft of $name valid and is reversible @pro
     const next = withWalletName(scenario, service, key, name);
     expect(problemsOf(next)).toEqual([]);
     expect(withWalletName(next, service, name, key)).toEqual(scenario);
-    // Removing a key is a problem only if a transaction uses it. In 'migration', one uses every key.
+    // Removing a key makes the scenario invalid only if a multi-step transaction refers to that key. The scenario
+    // 'migration' has a transaction that refers to every key.
     const isCalled =
       scenario.name === 'migration' || JSON.stringify(scenario.services).includes(`"key":"${key}"`);
     expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
@@ -224,7 +225,8 @@ test('a named partition’s sides keep their names across topology edits', () =>
     [null, 1],
     [null, 4],
   ]);
-  // Without an edit, `syncCutSides` must leave the declared sides alone, even inaccurate ones.
+  // If the scenario has not been edited, `syncCutSides` must keep each partition's sides as the scenario declares them,
+  // even where they do not match the topology.
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 

@@ -61,7 +61,10 @@ test('the computed minimum overlap of read and write quorums matches brute force
   });
 });
 
-/** The partition separates replicas 0 and 1 from the rest. */
+/**
+ * Each row gives a title, the number of replicas, and the number `n` that store each key. In every case, the partition
+ * separates replicas 0 and 1 from the rest.
+ */
 describe.each([
   ['three copies', 3, 3],
   ['five copies', 5, 5],

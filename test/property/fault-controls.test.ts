@@ -80,31 +80,34 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
   { kind: 'message', deed: 'hold', message: MESSAGES[0]!, duration: 1_000_000 },
 ];
 
-describe.each(contexts)('intervention texts in %s', (language, context: FaultTextContext) => {
-  it.each(['done', 'nothing', 'undone'] as const)(
-    'every intervention has a text for the outcome %s',
-    (outcome) => {
-      for (const intervention of INTERVENTIONS) {
-        const text = interventionStatusText(context, outcome, intervention);
-        expect(text, `${intervention.kind} ${outcome}`).toBeTruthy();
-        expect(text).not.toMatch(/undefined|NaN|null|\[object|\{/);
-        if (language === 'hi') expect(text).toMatch(/[\u0900-\u097f]/);
-        else expect(text).not.toMatch(/[\u0900-\u097f]/);
-      }
-    },
-  );
-
-  it('distinct interventions have distinct texts', () => {
-    const done = INTERVENTIONS.map((intervention) =>
-      interventionStatusText(context, 'done', intervention),
+describe.each(contexts)(
+  'the texts that describe interventions, in the language %s',
+  (language, context: FaultTextContext) => {
+    it.each(['done', 'nothing', 'undone'] as const)(
+      'every intervention has a text for the outcome %s',
+      (outcome) => {
+        for (const intervention of INTERVENTIONS) {
+          const text = interventionStatusText(context, outcome, intervention);
+          expect(text, `${intervention.kind} ${outcome}`).toBeTruthy();
+          expect(text).not.toMatch(/undefined|NaN|null|\[object|\{/);
+          if (language === 'hi') expect(text).toMatch(/[\u0900-\u097f]/);
+          else expect(text).not.toMatch(/[\u0900-\u097f]/);
+        }
+      },
     );
-    expect(new Set(done).size).toBe(done.length);
-  });
-});
+
+    it('distinct interventions have distinct texts', () => {
+      const done = INTERVENTIONS.map((intervention) =>
+        interventionStatusText(context, 'done', intervention),
+      );
+      expect(new Set(done).size).toBe(done.length);
+    });
+  },
+);
 
 const somePairs = fc.subarray(PAIRS);
 
-describe('directed host pairs', () => {
+describe('grouping and describing the blocked (from, to) pairs of hosts', () => {
   it('grouping blocked pairs includes each pair exactly once', () => {
     forAll(somePairs, (pairs) => {
       const key = ([a, b]: DirectedHostPair): string => `${a} ${b}`;
@@ -125,7 +128,7 @@ describe('directed host pairs', () => {
     expect(groupHostPairs(PAIR_SETS[2]!, HOSTS)).toHaveLength(1);
   });
 
-  it('a host counts as unable to send or receive exactly when all such pairs are blocked', () => {
+  it('a host is classed as unable to send (or receive) exactly when every pair from (or to) that host is blocked', () => {
     forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
       const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
       const network = { faults, groups: [] };
@@ -142,7 +145,7 @@ describe('directed host pairs', () => {
   });
 });
 
-it('a setting intervention’s path parses back, and a loss rate keeps six decimals', () => {
+it('the path of a `set` intervention can be parsed back into setting and target, and a loss rate keeps six decimals', () => {
   const fraction = fc.double({ min: 0, max: 1, noNaN: true });
   forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
     const intervention = setIntervention(what, 'harbour', value);
@@ -164,7 +167,8 @@ it('the draggable storm (an area of packet loss) affects exactly the links withi
     const under = fibresUnder(layout, middle, radius);
     for (const { fibre, points } of layout.cables) {
       const nearest = Math.min(...points.map((point) => distance(point, middle)));
-      // Allow a 12 px margin, because the curve can come closer between its sample points.
+      // `nearest` considers only sample points of the link's curve, which can come closer between them. So require a
+      // link to be unaffected only if it is 12 px beyond the radius.
       if (nearest <= radius) expect(under).toContain(fibre);
       if (nearest > radius + 12) expect(under).not.toContain(fibre);
     }

@@ -104,7 +104,10 @@ export class LoggingObserver implements Observer {
   }
 }
 
-/** Clients driven by invoke interventions: `act` = { slot, id } sends a read to that replica. */
+/**
+ * Test clients that act only when the test tells them to. An `invoke` intervention with `act: { slot, id }` sends read
+ * request `id` to the replica at index `slot`.
+ */
 export class ScriptedClients implements ClientPort {
   readonly lines: string[];
 

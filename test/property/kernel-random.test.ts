@@ -118,7 +118,7 @@ test('flipping one input bit flips half of the hash bits on average', () => {
   expect(flips / 32_000).toBeLessThan(16.5);
 });
 
-test('between() reaches both ends of its range and stays within it', () => {
+test('`uniformInteger` reaches both ends of its range and stays within it', () => {
   expect([
     uniformInteger(3, 5, 0),
     uniformInteger(3, 5, 0.5),

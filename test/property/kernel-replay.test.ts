@@ -223,7 +223,7 @@ test('no two messages share a latency draw, however their causal chains branch a
     acts: [flood, flood, flood],
     recorder,
   });
-  // 6 + 36 + 216 + 1296 messages over the four hops.
+  // Each message causes six more, so the four hops send 6 + 36 + 216 + 1296 = 1554 messages.
   expect(kernel.messages.sent).toBe(1554);
   expect(new Set(keys).size).toBe(keys.length);
 });

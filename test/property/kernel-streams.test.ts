@@ -39,9 +39,10 @@ test('later messages wait behind a lost one and trigger a fast retransmit', () =
     (line) => !line.includes('sends'),
   );
   expect(lost.slice(1)).toEqual([
-    // The reverse direction is a separate connection.
+    // The message from 1 to 0 is not held up by the loss, because each direction is a separate connection.
     '6000 0 gets m5000 from 1',
-    // The sender detects the loss at 7000 µs, one round trip after its next message, and retransmits at once.
+    // The message sent at 1000 µs was lost. The sender notices at 7000 µs, one round trip after its next message (5000
+    // µs), and resends it at once, so it arrives at 8000 µs.
     '8000 1 gets m1000 from 0',
     '8000 1 gets m5000 from 0',
     '8000 1 gets m5500 from 0',
@@ -101,7 +102,7 @@ test('a crashed sender does not retransmit, even after a restart', () => {
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 
-test('a receiver’s crash drops its buffered message but not the pending retransmission', () => {
+test('a receiver’s crash drops the out-of-order message it had buffered, but an earlier lost one is still retransmitted', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), crash(6500, 1), restart(6600, 1)];
   const seen = eventLines({ acts, interventions });
@@ -140,7 +141,8 @@ test('a lost client request is retransmitted and answered', () => {
     interventions: [ask, ...lossy(2000)],
   });
   kernel.runUntil(1_000_000);
-  // The reply time includes 10 µs of client access latency each way.
+  // The line begins with the time of the reply in µs. That time includes the 10 µs latency of the client's access link
+  // in each direction.
   expect(clients.lines.at(-1)).toBe('205040 0 hears ok  to 7');
 });
 

@@ -167,7 +167,7 @@ test('after a restart, sends do not wait for a record lost in the crash', () => 
   );
 });
 
-test('exactly the records covered by a completed sync survive a crash at any time', () => {
+test('whenever a replica crashes, the journal records that survive are exactly those whose disk sync had completed', () => {
   const instants = fc.uniqueArray(fc.integer({ min: 1, max: 5000 }), {
     minLength: 1,
     maxLength: 15,
@@ -215,7 +215,7 @@ test('a snapshot truncates the journal only once it is synced', () => {
   expect(journal(2400)).toEqual(['snapshot', 'c']);
 });
 
-test('sends wait for the right record after a snapshot has truncated the journal', () => {
+test('a message is sent only once the preceding journal record is on disk, even after a snapshot truncated the journal', () => {
   const act = at({
     100: (_state, _input, out) =>
       ['a', 'b', 'snapshot'].forEach((name) => out.persist(record(name))),

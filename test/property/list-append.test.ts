@@ -113,7 +113,7 @@ function hasOrder(
   );
 }
 
-test('agrees with brute force on the strongest serializability level @prove', () => {
+test('the list-append checker finds the same strongest serializability level as a brute-force search @prove', () => {
   const counts = new Map<string, number>();
   const someChanges = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 });
   forAll(
@@ -161,7 +161,10 @@ const stepsIn = (text: string): MicroOperation[] =>
     return { f, key, value: JSON.parse(value) as unknown };
   });
 
-/** Anomalies that do not depend on timing: name, strongest level that still holds, transactions. */
+/**
+ * Test histories whose anomalies do not depend on timing. Each row has the anomaly's name, the strongest isolation
+ * level that still holds (null for none), and the transactions.
+ */
 const PLANTED: readonly (readonly [name: string, holds: string | null, told: string[]])[] = [
   ['thin-air', null, ['r p [1]']],
   ['duplicate-elements', null, ['append p 1', 'r p [1,1]']],
@@ -180,7 +183,7 @@ const PLANTED: readonly (readonly [name: string, holds: string | null, told: str
   ['G2-item', 'snapshot-isolation', ['r p []; append q 1', 'r q []; append p 1']],
 ];
 
-/** Further anomalies that Elle reports for the same pattern. */
+/** Maps an injected anomaly to the other anomalies that Elle, Jepsen's checker, reports for the same transactions. */
 const ALSO: Readonly<Record<string, readonly string[]>> = {
   G1b: ['G-single'],
   'lost-update': ['G2-item'],

@@ -35,7 +35,8 @@ function played(planned: readonly Intervention[], settings: Run['settings'] = []
 
 test('the final balance reflects exactly the acknowledged payments not reported as lost @prove', () => {
   const ids = (all: readonly { id: string }[]) => fc.constantFrom(...all.map(({ id }) => id));
-  // Use few distinct times, so that payments during the same partition conflict with or build on each other.
+  // Cluster the times just after six whole seconds, so that several payments often fall within one partition and
+  // conflict with or build on each other.
   const moment = fc
     .tuple(fc.integer({ min: 1, max: 6 }), fc.nat(30_000))
     .map(([second, later]) => second * SECOND + later);
@@ -77,7 +78,7 @@ test('a payment is not lost if a later version on a crashed replica’s disk inc
   expect(played(planned)).toEqual({ balance: 450, causes: ['concurrent-lww'] });
 });
 
-test('a payment is not lost if a retry through another replica includes it', () => {
+test('a payment made during a partition is not lost when its client retries it through another replica', () => {
   const settings = [
     { path: 'services.main.read', value: 1 },
     { path: 'services.main.write', value: 3 },

@@ -66,7 +66,10 @@ test('without clock skew or an injected bug, no violation is attributed to eithe
   expect(violations).toBeGreaterThan(RUNS);
 }, 600_000);
 
-/** An AP run with `n` replicas and no read repair, in which `host` is down for the whole 3 s hint window. */
+/**
+ * An AP run with replication factor `n` and no read repair. `host` is down for 3 s starting at `at`, which is as long
+ * as other replicas store hints for it (`hintWindow`).
+ */
 function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
     { path: 'services.main.dynamo.n', value: n },
@@ -77,7 +80,7 @@ function oneCrash(n: number, seed: number, host: string, at: number): Run {
   return runOf({ scenario: 'mumbai-island-cut', mode: 'ap', settings, seed, interventions });
 }
 
-test('a lost write held only by a fallback replica is attributed to a concurrent write, not skew', () => {
+test('a lost write that only a fallback replica stored is blamed on a concurrent write, not on clock skew', () => {
   const simulation = simulated(oneCrash(4, 40_974, 'vashi', 7_133_673), 11 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 10_192_923);
   expect(lost).toMatchObject({ key: 'wallet-2', data: 19_728, cause: 'concurrent-lww' });
@@ -86,10 +89,11 @@ test('a lost write held only by a fallback replica is attributed to a concurrent
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('a stale read served from a fallback replica’s old hint is attributed to the owner’s crash, not to skew', () => {
+test('a stale read of a hinted write is blamed on the crash of the replica that owns the key, not on clock skew', () => {
   const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
-  // The key's owner was down, which is why a fallback replica held the write.
+  // Replica 3 owns the key and had crashed, which is why a fallback replica held the write. That crash is therefore the
+  // cause.
   expect(found).toMatchObject({ kind: 'order', cause: { kind: 'crash', replica: 3 } });
   const [seen, missed] = found!.versions.map((version) => simulation.operation(version)!);
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);

@@ -34,7 +34,10 @@ test('incremental quantiles match those of a sorted array, even after cloning', 
   });
 });
 
-/** Records which requests reach a replica and a majority, for the formal availability definitions. */
+/**
+ * An independent observer for checking the availability metrics. It records which requests reached a replica, and
+ * whether that replica could reach a majority.
+ */
 class Witness implements Observer {
   readonly received = new Map<OperationId, boolean>();
   serving = 0;
@@ -97,7 +100,7 @@ function summary(times: readonly number[]): LatencySummary {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  '%s: the metrics match a recount throughout the run @prove',
+  '%s: throughout the run, the incrementally kept metrics equal those recomputed from the history @prove',
   (mode) => {
     const { simulation, witness } = watched(mode);
     const bkcDown = ({ invokedAt }: OperationRecord): boolean =>
@@ -262,7 +265,7 @@ test('the first session guarantee violation is retained as evidence', () => {
   expect(sessions.latest).toContainEqual(status.first);
 });
 
-test('the per-operation flags of a clone and its original are independent', () => {
+test('running a cloned simulation does not change the per-operation flags (`marks`) of the original', () => {
   const { simulation } = watched('ap');
   const anyOpen = (): boolean => simulation.history.some(({ outcome }) => outcome === null);
   for (let at = 13 * SECOND; !anyOpen(); at += 1000) simulation.runUntil(at);

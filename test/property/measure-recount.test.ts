@@ -137,7 +137,8 @@ test('total, sticky and majority availability each count only their qualifying r
   harness.cut(0);
   // This request's replica can reach only itself, so it does not count for majority availability.
   harness.pay(0);
-  // The replica is live but never receives the request, so no system could have replied.
+  // This request never reaches its replica, although the replica is up. No system could have answered it, so it counts
+  // towards none of the availability figures.
   const lost = harness.invoke(1, { f: 'read', key: 'wallet' });
   harness.complete(lost, { outcome: 'unknown' });
   harness.crash(2);

@@ -88,12 +88,13 @@ test('metrics match a recount of the history under random faults @prove', () => 
     if (shape.mode === 'cp') {
       expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, lostWrites: [] });
     }
-    // This scenario has no clock skew, so no violation may be attributed to it.
+    // The hosts' clocks are exact in this scenario, so no violation or lost write may be blamed on clock skew.
     expect(measures.violations.filter(({ cause }) => cause.kind === 'skew')).toEqual([]);
     expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
     for (const { cause } of measures.violations) {
       if (cause.kind !== 'cut') continue;
-      // The cause names the link that dropped a message, or the cut links between two replicas.
+      // A violation caused by a cut must name the links at fault: either the link that dropped a message (`fibre`), or
+      // the cut links that separate two replicas (`cut`).
       const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
       expect(named.length).toBeGreaterThan(0);
       for (const fibre of named) expect(fibres[fibre]).toBeDefined();
@@ -118,7 +119,10 @@ test('reading the metrics mid-run or continuing from a clone does not change the
   });
 });
 
-/** The versions that `version` derives from. With `sessions`, also those that its client saw earlier. */
+/**
+ * The versions from which `version` derives. If `sessions` is true, this includes the versions that its writer had seen
+ * earlier in its session.
+ */
 function ancestors(
   version: number,
   records: readonly OperationRecord[],
@@ -143,7 +147,7 @@ function ancestors(
   return found;
 }
 
-test('after a heal, every acknowledged payment is in the wallet’s ancestry or reported as lost', () => {
+test('after a heal, every acknowledged payment is either an ancestor of the final version or reported as lost', () => {
   let lost = 0;
   for (const seed of [1, 2, 3, 4]) {
     const run = base('ap', seed);
@@ -162,7 +166,8 @@ test('after a heal, every acknowledged payment is in the wallet’s ancestry or 
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // A payment that is not an ancestor of the final version must be listed as lost; an applied one must not.
+        // An acknowledged payment that the final version does not descend from must be listed as lost. Conversely, a
+        // payment that is listed as lost must not be counted in the final balance.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

@@ -14,7 +14,7 @@ const RUNS: readonly Run[] = [
 ];
 const UNTIL = 15_000_000;
 
-test('lazily computed routes equal eagerly planned ones @prove', () => {
+test('message routes are the same whether they are computed on demand or when the message is sent @prove', () => {
   const flown = (run: Run, watching: Parameters<typeof createSimulation>[1]): string[] => {
     const simulation = createSimulation(run, { measured: false, ...watching });
     const seen: string[] = [];
@@ -66,7 +66,7 @@ test.each([
   ['tunable', [], ['copy', 'copy-ack', 'heartbeat', 'read-reply', 'read-request']],
   ['tunable', AGES, ['copy', 'copy-ack', 'read-request']],
 ] as const)(
-  'protocol.numbers lists a message’s numeric fields, under %s %j',
+  '`protocol.numbers` returns the numeric fields of each message, in mode %s with settings %j',
   (mode, settings, kinds) => {
     const interventions = [pay(ms(1500), 'asha', 10)];
     const covered = checkNumbers(runOf({ mode, settings: [...settings], interventions }), ms(2000));
@@ -74,6 +74,6 @@ test.each([
   },
 );
 
-test('protocol.numbers is correct for all seven message kinds in random runs @prove', () => {
+test('the `protocol.numbers` fast path returns the right numeric fields for all seven message kinds in random runs @prove', () => {
   expect(new Set(RUNS.flatMap((run) => checkNumbers(run, UNTIL))).size).toBe(7);
 });

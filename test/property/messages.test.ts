@@ -158,7 +158,7 @@ const PARAMETERS = {
   values: 'cp, ap',
   editor: 'x',
   others: '2',
-  // Parameters of the case studies' result summaries.
+  // Sample values for the placeholders in the messages that summarise a case study's results.
   likes: 8100,
   lost: 0,
   seats: 90,
@@ -220,7 +220,7 @@ const all = await Promise.all(
 );
 const of = (id: Language) => all.find(([language]) => language === id)?.[1] ?? [];
 
-describe('catalogues', () => {
+describe('the translation catalogues', () => {
   it.each(all)('%s has exactly the keys and value types of English', (_, messages) => {
     const shape = messages.map(([path, kind]) => `${path}: ${kind}`).toSorted();
     expect(shape).toEqual(
@@ -230,12 +230,15 @@ describe('catalogues', () => {
     );
   });
 
-  it.each(all)('every %s message renders non-empty with all parameters filled', (_, messages) => {
-    for (const [path, , text] of messages) {
-      expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{/);
-      if (path !== 'map.statements.none') expect(text.trim(), path).not.toBe('');
-    }
-  });
+  it.each(all)(
+    'every message in the language %s renders as non-empty text with all its parameters filled in',
+    (_, messages) => {
+      for (const [path, , text] of messages) {
+        expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{/);
+        if (path !== 'map.statements.none') expect(text.trim(), path).not.toBe('');
+      }
+    },
+  );
 
   it.each(all)('%s uses Latin digits and the rupee sign only', (_, messages) => {
     for (const [path, , text] of messages) {
@@ -288,7 +291,7 @@ describe('catalogues', () => {
   });
 });
 
-describe('message formatting', () => {
+describe('formatting of numbers, amounts and other values in UI text', () => {
   it('groups digits in the Indian style (lakh, crore)', () => {
     expect(rupees(100_000)).toBe('₹1,00,000');
     expect(rupees(12_345_678)).toBe('₹1,23,45,678');
@@ -323,7 +326,7 @@ describe('message formatting', () => {
   });
 });
 
-describe('display names', () => {
+describe('the display names of places, clients and partition sides', () => {
   it('come from the catalogue, fall back to the id, and ignore prototype properties', async () => {
     const words = await loadWords('hi');
     expect(placeName(words, 'worli')).toBe('वर्ली');

@@ -18,7 +18,7 @@ import { forAll } from '../for-all.ts';
 const RUNS = process.env['PROVE'] ? 30_000 : 1500;
 const numbers = fc.array(fc.nat(10_000), { minLength: 40, maxLength: 160, size: 'max' });
 
-describe('consistency model lattice', () => {
+describe('the hierarchy of consistency models', () => {
   test('classifies availability under partition as in Bailis et al. (HAT)', () => {
     const under = (availability: string) =>
       CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === availability);
@@ -34,7 +34,8 @@ describe('consistency model lattice', () => {
   });
 
   test('read atomic includes session order, so a read that misses its own write violates it', () => {
-    // With single-operation transactions, only session order can violate read atomic.
+    // Client A writes x = 1 and then reads 0. Each transaction has one operation, so no read is fractured, and only the
+    // session order makes this a violation of read atomic.
     const { rungs } = modelReportOfRecorded(litmus('A w x 1\n A r x 0'))!;
     expect(rungs['read-committed'].verdict).toBe('ok');
     expect(rungs['read-atomic'].verdict).toBe('violated');
@@ -79,6 +80,7 @@ test('on random histories, satisfying a model implies satisfying all weaker ones
       }
     }
   });
-  // `apart` holds the model pairs for which some history violated only the stronger; rare pairs may be missing.
+  // `apart` holds each pair of models for which some history violated the stronger but satisfied the weaker. Only a
+  // minimum count is checked, because random histories may miss rare pairs.
   expect(apart.size).toBeGreaterThan(10);
 });

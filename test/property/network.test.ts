@@ -83,7 +83,8 @@ test('cutting a link drops its in-flight messages at their current position', ()
   expect(fates(line([100], [cut(600, 0)]))).toEqual({ m100: '600 cut on 0 at 500' });
   expect(fates(line([100], [cut(101, 0)]))).toEqual({ m100: '101 cut on 0 at 1' });
   expect(fates(line([100], [cut(1099, 0)]))).toEqual({ m100: '1099 cut on 0 at 999' });
-  // A message is on the link at its entry time but not at its exit time.
+  // A message counts as being on a link at the instant it enters, but not at the instant it leaves. At 1100 µs this one
+  // leaves link 0 and enters link 1.
   expect(fates(line([100], [cut(1100, 1)]))).toEqual({ m100: '1100 cut on 1 at 0' });
   expect(fates(line([100], [cut(1100, 0)]))).toEqual({ m100: '2100 delivered over 0 1' });
 });
@@ -144,7 +145,10 @@ test('a cut that heals before detection never changes routing', () => {
   });
 });
 
-/** A - B takes 300 ms (link 0), then B - C (link 1) or B - D - C (links 2 and 3). */
+/**
+ * A network in which link 0 leads from site A to B in 300 ms. From B, site C is reached either directly (link 1) or by
+ * a detour through D (links 2 and 3).
+ */
 const detour = network(4, [
   [0, 1, 300_000],
   [1, 2, 1000],
@@ -156,7 +160,7 @@ test('an in-flight message is rerouted at its next site when routing changes', (
   expect(fates(detour([100], [cut(50_000, 1)]))).toEqual({ m100: '302100 delivered over 0 2 3' });
   // The message enters link 1 just before routing changes, and is dropped at the cut.
   expect(fates(detour([100], [cut(100_101, 1)]))).toEqual({ m100: '300600 cut on 1 at 500' });
-  // The message reaches B exactly when routing changes, and takes the detour.
+  // The message reaches the intermediate site at the very moment when routing changes, and takes the detour.
   expect(fates(detour([100], [cut(100_100, 1)]))).toEqual({ m100: '302100 delivered over 0 2 3' });
   // The message has already been delivered when the link is cut.
   expect(fates(detour([100], [cut(301_500, 1)]))).toEqual({ m100: '301100 delivered over 0 1' });
@@ -196,7 +200,8 @@ test('each link drops messages at its loss rate, at uniformly random positions',
   const lost = (fibre: number): Flight[] =>
     watcher.flights.filter(({ death }) => death?.why === 'loss' && death.fibre === fibre);
   const [first, second] = [lost(0), lost(1)];
-  // Each link drops 20 % of the messages that reach it, within five standard deviations.
+  // Each link should drop 20 % of the messages that reach it, so the first drops about 400 of 2000. The tolerances (90
+  // and 85) are about five standard deviations.
   expect(Math.abs(first.length - 400)).toBeLessThan(90);
   expect(Math.abs(second.length - (2000 - first.length) * 0.2)).toBeLessThan(85);
   const mean = first.reduce((sum, { death }) => sum + death!.where, 0) / first.length;
@@ -331,7 +336,7 @@ test('under random cuts and heals, each message’s outcome matches the referenc
   });
 });
 
-test('on random networks with random cuts, every message is delivered or dropped on a contiguous route @prove', () => {
+test('under random networks and cuts, each message follows a connected path of links until it is delivered or dropped @prove', () => {
   const cases = fc.record({
     extra: fc.array(fc.tuple(fc.nat(4), fc.nat(4), fc.integer({ min: 1, max: 9000 })), {
       maxLength: 6,

@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'session checks ignore timestamps learned after a read: a write timestamped %s the read gives %s',
+  'session checks use only timestamps known at the time of a read: learning them %s the read gives the verdict %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -100,7 +100,7 @@ test('operationAt returns an operation’s state as of an earlier event', () => 
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the deduplication table keeps the first-added version for each client’s 16 highest operation ids', () => {
+test('the deduplication table remembers each client’s 16 highest operation ids, and keeps the first version added for each', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
   forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
@@ -121,12 +121,12 @@ test('the deduplication table keeps the first-added version for each client’s 
   });
 });
 
-test('cached timer names match their operation id in any lookup order', () => {
+test('`timerOf` returns the right timer name for each operation id, even when ids share a slot in its cache', () => {
   const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
-test('a log entry’s cached result is reused only by replicas with the same prior value', () => {
+test('a replica reuses the cached result of applying a log entry only if the key had the same value before', () => {
   const machine = createRegisters({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;

@@ -89,14 +89,17 @@ test.each([
 test.each([
   ['a file', DRAFT],
   ['a built-in system', draftFromRun(firstRun('trains'))!],
-])('deleting a client of %s drops only the demos that need that client', (_, whole) => {
-  expect(reducedIn(whole)).toEqual([]);
-  const draft = removeEntity(whole, 'client', 'kabir');
-  expect(reducedIn(draft)).toEqual(['tries']);
-  const record = recordIn(openText(draftText(draft)))!;
-  expect(record.tries).toEqual([]);
-  expect(record.scoreboard).toHaveLength(4);
-});
+])(
+  'deleting a client from a case study opened as %s removes only the demos that need that client',
+  (_, whole) => {
+    expect(reducedIn(whole)).toEqual([]);
+    const draft = removeEntity(whole, 'client', 'kabir');
+    expect(reducedIn(draft)).toEqual(['tries']);
+    const record = recordIn(openText(draftText(draft)))!;
+    expect(record.tries).toEqual([]);
+    expect(record.scoreboard).toHaveLength(4);
+  },
+);
 
 test('a case study with too much text for a link is rejected, naming the size limit', () => {
   const noise = (from: number): string =>
@@ -116,11 +119,16 @@ test.each([
   ['"place.mumbia": "Bombay"', 'unused-text', 'place.mumbia'],
   ['"stage.payed": "Done"', 'unused-text', 'stage.payed'],
   ['"stage.paid": "$payer paid $payeee"', 'unknown-name', '$payeee'],
-])('the case study text entry %s triggers a warning with its line number', (entry, kind, name) => {
-  const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
-  const line = file.split('\n').indexOf(`${entry},`) + 1;
-  expect(openText(file)).toMatchObject({ doubt: { parameters: { kind, name, line, others: 0 } } });
-});
+])(
+  'a case study file with the faulty text entry %s opens with a warning that gives the entry’s line number',
+  (entry, kind, name) => {
+    const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
+    const line = file.split('\n').indexOf(`${entry},`) + 1;
+    expect(openText(file)).toMatchObject({
+      doubt: { parameters: { kind, name, line, others: 0 } },
+    });
+  },
+);
 
 test.each(BUILT_IN_SYSTEMS)(
   'every text entry of the case study $scenario.name is used @prove',
@@ -131,7 +139,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('a scenario variant’s run can be reverted to the base scenario, even after sharing by link', () => {
+test('the base scenario can be recovered from a run of one of its variants, even after the run is shared as a link', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

@@ -27,7 +27,7 @@ function transaction(
   return [answer, after];
 }
 
-/** The models whose results are determined by their state. */
+/** The deterministic data models: in these, the current state alone determines what an operation returns. */
 export type PlainModel = Exclude<
   RecordedModel,
   'unordered-queue' | 'unchecked' | 'merging' | 'eventual-set' | 'eventual-counter'
@@ -116,7 +116,8 @@ function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Oper
     }
     const operation = open.get(process)!;
     open.delete(process);
-    // In Jepsen, a read of null carries no information.
+    // Jepsen's CAS-register model accepts a read of null in any state, so such a read constrains nothing and is
+    // dropped.
     const mute = model === 'cas-jepsen' && type === 'ok' && f === 'read' && value === null;
     const asserts = type === 'ok' ? !mute : model === 'cas-strict' && f === 'cas';
     if (type === 'info') done.push(operation);

@@ -79,7 +79,10 @@ interface Pending {
 interface Shape {
   readonly processes?: number;
   readonly operations?: number;
-  /** Percentage of results computed from a random earlier state. */
+  /**
+   * The percentage of operations whose result is computed from a random earlier state instead of the current one, which
+   * may make the history non-linearizable.
+   */
   readonly lies?: number;
   /** How many in 16 operations end with an unknown outcome. */
   readonly losses?: number;

@@ -27,7 +27,10 @@ function after({ type, steps }: RecordedTransaction, state: State): State | null
   return own;
 }
 
-/** True if a valid order exists. `isSnapshot` allows snapshot reads unless there is a write-write conflict. */
+/**
+ * True if the transactions in `left` can be ordered so that every read is explained. With `isSnapshot`, a transaction
+ * may read an earlier state, provided that no key it writes has changed since.
+ */
 function hasOrder(
   left: readonly RecordedTransaction[],
   isFirst: (a: RecordedTransaction, b: RecordedTransaction) => boolean,
@@ -87,7 +90,7 @@ test('reports the strongest isolation level for which brute force finds an order
   expect(found.size).toBe(LEVELS.length + 1);
 });
 
-test('the specialized search agrees with the general one on highly concurrent histories @prove', () => {
+test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories @prove', () => {
   const verdicts = new Set<string>();
   const runs = process.env['PROVE'] ? 5000 : 300;
   forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
@@ -96,7 +99,8 @@ test('the specialized search agrees with the general one on highly concurrent hi
     const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
     const { call, end } = ends[which % ends.length]!;
     const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-    // Write one value twice, then read it. The ambiguous writer forces the checker to use its general search.
+    // Write the same value twice, then read it. The checker cannot tell which write the read saw, so it must use its
+    // general search.
     const twice = ['w', 'w', 'r'].flatMap((f) =>
       (['invoke', 'ok'] as const).map((type): RecordedEvent => {
         return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };

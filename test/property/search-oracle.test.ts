@@ -16,7 +16,10 @@ import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
 
-/** Runs per model: 7,000 in total with PROVE, otherwise a tenth. */
+/**
+ * The number of random histories to check for each model. Over all models, that is 7,000 in the full test run (PROVE)
+ * and 700 otherwise.
+ */
 const RUNS = process.env['PROVE'] ? 500 : 50;
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
 const shapes = fc.record({
@@ -26,8 +29,8 @@ const shapes = fc.record({
 });
 
 /**
- * Regression input: a register history with two violations, the earlier of which is detectable only through an indirect
- * ordering.
+ * Input from a past failure. It generates a register history with two violations. The earlier one can be found only
+ * through an indirect ordering of operations.
  */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
@@ -52,7 +55,8 @@ const judge = (history: RecordedHistory) =>
 test.each(MODELS)('%s: matches the oracle’s verdict on every prefix @prove', (model) => {
   fc.assert(
     fc.property(numbers, shapes, (ns, shape) => {
-      // Queue contents can be in any order, so the oracle is slow even for few operations.
+      // The brute-force reference checker is slow for queues, whose contents can be in many orders. So give queue
+      // histories fewer operations.
       const operations = model === 'queue' ? 9 : 12;
       const history = recordedFrom(model, ns, { ...shape, operations });
       const { events } = history;
@@ -81,7 +85,8 @@ test('the random histories included both linearizable and violating ones @prove'
 });
 
 /**
- * Builds a history of only these operations. A mutex is translated to a CAS register, which also supports plain writes.
+ * Builds a history that contains only `operations`. Mutex operations are rewritten as compare-and-set on a register
+ * (free to held, and back), so that plain writes can be mixed in.
  */
 function alone(
   { model, init }: RecordedHistory,
@@ -100,7 +105,7 @@ function alone(
 }
 
 test.each(MODELS.filter((model) => !isTransactional(model)))(
-  '%s: a witness is non-linearizable by itself, and minimal',
+  '%s: the operations reported as the witness of a violation are non-linearizable on their own, and none is redundant',
   (model) => {
     let proofs = 0;
     forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
@@ -123,7 +128,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
   },
 );
 
-test('a register witness becomes linearizable without any one read, or any write and its reads', () => {
+test('a register’s counterexample is minimal: removing any read, or any write and its reads, makes it linearizable', () => {
   forAll(10 * RUNS, numbers, shapes, (ns, shape) => {
     const history = recordedFrom('register', ns, { ...shape, lies: 30 });
     const { firstBad, witness } = judgeLinearizable(history);
@@ -145,7 +150,7 @@ test('a register witness becomes linearizable without any one read, or any write
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('a witness’s ordering edges and suggested valid results are true of the history', () => {
+test('a counterexample’s ordering edges hold in the history, and the results that it suggests instead would be valid', () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
   forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {

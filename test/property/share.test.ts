@@ -195,7 +195,7 @@ test('base64url round-trips any bytes using only URL-safe characters', () => {
   });
 });
 
-describe('a share link', () => {
+describe('encoding and decoding a share link', () => {
   test('round-trips any content exactly @prove', () => {
     forAll(200, link, (value) => {
       expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
@@ -278,7 +278,8 @@ describe('links from earlier releases', () => {
   const folder = new URL('../links/', import.meta.url);
   const names = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
-  test('have at least two fixtures', () => expect(names.length).toBeGreaterThanOrEqual(2));
+  test('are covered by at least two fixture files', () =>
+    expect(names.length).toBeGreaterThanOrEqual(2));
 
   test.each(names)('%s still decodes to its recorded content', (name) => {
     const fragment = readFileSync(new URL(name, folder), 'utf8');
@@ -291,7 +292,10 @@ describe('links from earlier releases', () => {
 
 describe('decoding a corrupt link never throws', () => {
   const wrap = (json: string): string => `1.${toBase64Url(deflateSync(Buffer.from(json)))}`;
-  /** Builds a link whose `part` field is the raw `json` and whose main run has a single read. */
+  /**
+   * Builds a share link that holds a small valid run, and puts `json` unchecked into the link's `branches` or `compare`
+   * field.
+   */
   const other = (part: 'branches' | 'compare', json: string): string =>
     wrap(`[0,1,0,1,[5,1,0,0],0,1,0,0,${part === 'compare' ? `0,${json}` : json}]`);
   const COMPARED_SETTING = 'compare.0.services.main.red';

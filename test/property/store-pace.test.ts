@@ -41,7 +41,7 @@ test('the Mumbai scenario’s slow-motion factor is 1/25', () => {
   expect(slowMotionFactor(mumbai)).toBe(1 / 25);
 });
 
-test('while a user’s operation is in flight, playback runs at 1/25 from the first frame', () => {
+test('while a user’s operation is in flight, playback drops to 1/25 speed at once, without easing in', () => {
   const { playhead, pace } = play(STANDING, 1000, () => ({
     outlook: { ...QUIET, userOperationOpen: true, userMessageInFlight: true },
   }));

@@ -30,7 +30,10 @@ const SIZES: [number, number, PresenterScale][] = [
   [426, 300, false],
 ];
 
-/** Overlay rectangles: the legend button, the caption about value labels, and the map switch. */
+/**
+ * The rectangles of the three controls that cover parts of the map: the legend button, the note that explains the value
+ * labels, and the switch between maps.
+ */
 function overlaysOn(width: number, height: number): Rect[] {
   const [right, bottom] = [(w: number) => width - w, (h: number) => height - h];
   return width > 560
@@ -52,88 +55,91 @@ const VIEWPORTS = MAPS.flatMap((map) =>
   ),
 );
 
-describe.each(VIEWPORTS)('$map at $width x $height, showing $value', (viewport) => {
-  const { atlas, hosts, lamps, width, height, room, value } = viewport;
-  const overlays = overlaysOn(width, height);
-  const texts = hosts.map((host) => ({
-    host,
-    name: placeName(en, host),
-    shortName: shortPlaceName(en, host),
-    value,
-    lamps,
-    tag: en.map.leaderIn({ term: 10 }),
-  }));
-  const layout = layOut(atlas, { width, height }, texts, undefined, room, overlays);
-  const whole = { x: 0, y: 0, width, height };
-  const nodes = Object.values(layout.nodes).map((node) => squareAround(node, 0.5 * layout.unit));
-  const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
-  const signs = layout.signs.map(({ rect }) => rect);
+describe.each(VIEWPORTS)(
+  'the layout of the $map map at $width x $height, with replicas showing the value $value',
+  (viewport) => {
+    const { atlas, hosts, lamps, width, height, room, value } = viewport;
+    const overlays = overlaysOn(width, height);
+    const texts = hosts.map((host) => ({
+      host,
+      name: placeName(en, host),
+      shortName: shortPlaceName(en, host),
+      value,
+      lamps,
+      tag: en.map.leaderIn({ term: 10 }),
+    }));
+    const layout = layOut(atlas, { width, height }, texts, undefined, room, overlays);
+    const whole = { x: 0, y: 0, width, height };
+    const nodes = Object.values(layout.nodes).map((node) => squareAround(node, 0.5 * layout.unit));
+    const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
+    const signs = layout.signs.map(({ rect }) => rect);
 
-  test('the network spans more than half of the viewport’s shorter side', () => {
-    const ys = Object.values(layout.nodes).map(({ y }) => y);
-    expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(0.55 * Math.min(width, height));
-  });
-
-  test('nothing on the map is hidden by a value label, leader badge or overlay', () => {
-    for (const { host, rect, flag } of layout.signs) {
-      for (const part of [rect, flag]) {
-        const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
-          (other) => other !== part && overlaps(other, part),
-        );
-        expect([host, contains(whole, part), hidden]).toEqual([host, true, []]);
-      }
-    }
-    const covered = [...nodes, ...pins].filter((mark) =>
-      overlays.some((one) => overlaps(one, mark)),
-    );
-    expect(covered).toEqual([]);
-  });
-
-  test('every replica has room for a leader badge with text', () => {
-    const bare = layout.signs.filter(({ flag }) => flag.width <= flag.height);
-    expect(bare.map(({ host }) => host)).toEqual([]);
-  });
-
-  test('each of 200 clients gets a marker nearest to its own site and not under a label', () => {
-    const counts = new Map(hosts.map((host) => [host, Math.ceil(200 / hosts.length)]));
-    const { spots } = crowdSpots(layout, counts, overlays);
-    for (const [host, count] of counts) {
-      const own = spots.get(host) ?? [];
-      expect([host, own.length]).toEqual([host, count]);
-      const astray = own.filter(
-        (at) =>
-          [...signs, ...overlays].some((rect) => holds(rect, at)) ||
-          hosts.some(
-            (other) => distance(layout.nodes[other]!, at) < distance(layout.nodes[host]!, at),
-          ),
-      );
-      expect(astray).toEqual([]);
-    }
-  });
-
-  if (viewport.map === 'India') {
-    test.each([1.5, 3.2])(
-      'a loop of radius %f units drawn around Delhi isolates the city without cutting the links inside it',
-      (units) => {
-        const { x, y } = layout.nodes['delhi']!;
-        const loop = Array.from({ length: 33 }, (_, i) => ({
-          x: x + units * layout.unit * Math.cos((i * Math.PI) / 16),
-          y: y + units * layout.unit * Math.sin((i * Math.PI) / 16),
-        }));
-        for (const pointer of ['mouse', 'finger'] as const) {
-          const marks = strokeCuts(loop, layout.cables, Object.values(layout.nodes), pointer);
-          const cut = sparingRacks(marks, layout.cables, layout.racks).map(({ fibre }) => fibre);
-          expect(cut.toSorted()).toEqual(INDIA_CUTS[0]!.fibres.toSorted());
-        }
-      },
-    );
-
-    test('a link between a city’s racks can still be cut on its own', () => {
-      const marks = [{ fibre: 'delhi-1-link', where: 500 }];
-      expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
+    test('the network spans more than half of the viewport’s shorter side', () => {
+      const ys = Object.values(layout.nodes).map(({ y }) => y);
+      expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(0.55 * Math.min(width, height));
     });
-  }
-});
+
+    test('nothing on the map is hidden by a value label, leader badge or overlay', () => {
+      for (const { host, rect, flag } of layout.signs) {
+        for (const part of [rect, flag]) {
+          const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
+            (other) => other !== part && overlaps(other, part),
+          );
+          expect([host, contains(whole, part), hidden]).toEqual([host, true, []]);
+        }
+      }
+      const covered = [...nodes, ...pins].filter((mark) =>
+        overlays.some((one) => overlaps(one, mark)),
+      );
+      expect(covered).toEqual([]);
+    });
+
+    test('every replica has room for a leader badge with text', () => {
+      const bare = layout.signs.filter(({ flag }) => flag.width <= flag.height);
+      expect(bare.map(({ host }) => host)).toEqual([]);
+    });
+
+    test('each of 200 clients gets a marker nearest to its own site and not under a label', () => {
+      const counts = new Map(hosts.map((host) => [host, Math.ceil(200 / hosts.length)]));
+      const { spots } = crowdSpots(layout, counts, overlays);
+      for (const [host, count] of counts) {
+        const own = spots.get(host) ?? [];
+        expect([host, own.length]).toEqual([host, count]);
+        const astray = own.filter(
+          (at) =>
+            [...signs, ...overlays].some((rect) => holds(rect, at)) ||
+            hosts.some(
+              (other) => distance(layout.nodes[other]!, at) < distance(layout.nodes[host]!, at),
+            ),
+        );
+        expect(astray).toEqual([]);
+      }
+    });
+
+    if (viewport.map === 'India') {
+      test.each([1.5, 3.2])(
+        'a loop of radius %f units drawn around Delhi isolates the city without cutting the links inside it',
+        (units) => {
+          const { x, y } = layout.nodes['delhi']!;
+          const loop = Array.from({ length: 33 }, (_, i) => ({
+            x: x + units * layout.unit * Math.cos((i * Math.PI) / 16),
+            y: y + units * layout.unit * Math.sin((i * Math.PI) / 16),
+          }));
+          for (const pointer of ['mouse', 'finger'] as const) {
+            const marks = strokeCuts(loop, layout.cables, Object.values(layout.nodes), pointer);
+            const cut = sparingRacks(marks, layout.cables, layout.racks).map(({ fibre }) => fibre);
+            expect(cut.toSorted()).toEqual(INDIA_CUTS[0]!.fibres.toSorted());
+          }
+        },
+      );
+
+      test('a link inside a city is still cut if the drag crosses no other link', () => {
+        const marks = [{ fibre: 'delhi-1-link', where: 500 }];
+        expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
+      });
+    }
+  },
+);
 
 test('six value labels on a very short map shrink instead of overlapping', () => {
   const hosts = Object.keys(BANK_DRAWING.signs);

@@ -37,95 +37,104 @@ const VIEWPORTS = Object.entries(NAMES).flatMap(([language, names]) =>
   SIZES.map(([width, height]) => ({ language, names, width, height })),
 );
 
-describe.each(VIEWPORTS)('$language at $width x $height', ({ names, width, height }) => {
-  const layout = layOut(
-    atlas,
-    { width, height },
-    CITIES.map((host, i) => ({
-      host,
-      name: names[i]!,
-      shortName: names[i]!,
-      value: '₹600',
-      lamps: 3,
-    })),
-  );
-
-  test('each city has one value label in the viewport that covers no other label or node', () => {
-    expect(layout.signs.map(({ host }) => host)).toEqual(CITIES);
-    for (const { rect, host } of layout.signs) {
-      expect(rect.x).toBeGreaterThanOrEqual(0);
-      expect(rect.y).toBeGreaterThanOrEqual(0);
-      expect(rect.x + rect.width).toBeLessThanOrEqual(width);
-      expect(rect.y + rect.height).toBeLessThanOrEqual(height);
-      for (const other of layout.signs) {
-        if (other.host !== host) expect(overlaps(rect, other.rect)).toBe(false);
-      }
-      for (const [node, at] of Object.entries(layout.nodes)) {
-        const covered =
-          at.x > rect.x &&
-          at.x < rect.x + rect.width &&
-          at.y > rect.y &&
-          at.y < rect.y + rect.height;
-        expect([node, covered]).toEqual([node, false]);
-      }
-    }
-  });
-
-  test('all racks and clients are in the viewport, and no client overlaps a node', () => {
-    for (const host of INDIA_HOSTS) {
-      const at = layout.nodes[host]!;
-      expect(at.x > 0 && at.x < width && at.y > 0 && at.y < height).toBe(true);
-    }
-    expect(layout.people.map(({ client }) => client)).toEqual(['meera', 'kabir', 'divya', 'lata']);
-    for (const { pin, client } of layout.people) {
-      expect(pin.x > 0 && pin.x < width && pin.y > 0 && pin.y < height).toBe(true);
-      const places = Object.values(layout.nodes);
-      expect([client, Math.min(...places.map((at) => distance(at, pin))) > layout.unit]).toEqual([
-        client,
-        true,
-      ]);
-    }
-  });
-
-  test('one straight drag can isolate Delhi', () => {
-    const across = (fibres: readonly string[]) =>
-      straightStroke(layout.cables, Object.values(layout.nodes), fibres, 20);
-    expect(across(INDIA_CUTS[0]!.fibres)).not.toBeNull();
-    if (height >= 300) expect(across(['mumbai-delhi'])).not.toBeNull();
-  });
-
-  test('the midpoint of every link is far enough from other links to tap', () => {
-    for (const cable of layout.cables) {
-      const middle = pointOnCable(cable, 500);
-      for (const other of layout.cables) {
-        if (other === cable) continue;
-        const apart = nearestPlace(other, middle).distance > 6;
-        expect([cable.fibre, other.fibre, apart]).toEqual([cable.fibre, other.fibre, true]);
-      }
-    }
-  });
-
-  test('with Delhi isolated, north and south India are shaded as different sides', () => {
-    const cut = INDIA_CUTS[0]!.fibres;
-    const joined = withJunctions(
-      groupsOf(india, cut, 'cp'),
-      Object.keys(layout.nodes),
-      layout.cables,
-      new Set(cut),
+describe.each(VIEWPORTS)(
+  'the layout of the India map with $language names at $width x $height',
+  ({ names, width, height }) => {
+    const layout = layOut(
+      atlas,
+      { width, height },
+      CITIES.map((host, i) => ({
+        host,
+        name: names[i]!,
+        shortName: names[i]!,
+        value: '₹600',
+        lamps: 3,
+      })),
     );
-    expect(joined.map(({ hosts }) => hosts.filter((host) => !INDIA_HOSTS.includes(host)))).toEqual([
-      ['delhi'],
-      ['mumbai', 'bengaluru', 'indore'],
-    ]);
-    const washes = washesOf(layout, joined, new Map(cut.map((fibre) => [fibre, 500])));
-    const patternAt = (host: string): number[] =>
-      washes.areas
-        .filter(({ area }) => (area ?? []).some((ring) => insidePolygon(layout.nodes[host]!, ring)))
-        .map(({ pattern }) => pattern);
-    expect(patternAt('delhi')).toEqual([1]);
-    for (const host of ['bengaluru', 'indore']) expect(patternAt(host)).toEqual([2]);
-  });
-});
+
+    test('each city has one value label in the viewport that covers no other label or node', () => {
+      expect(layout.signs.map(({ host }) => host)).toEqual(CITIES);
+      for (const { rect, host } of layout.signs) {
+        expect(rect.x).toBeGreaterThanOrEqual(0);
+        expect(rect.y).toBeGreaterThanOrEqual(0);
+        expect(rect.x + rect.width).toBeLessThanOrEqual(width);
+        expect(rect.y + rect.height).toBeLessThanOrEqual(height);
+        for (const other of layout.signs) {
+          if (other.host !== host) expect(overlaps(rect, other.rect)).toBe(false);
+        }
+        for (const [node, at] of Object.entries(layout.nodes)) {
+          const covered =
+            at.x > rect.x &&
+            at.x < rect.x + rect.width &&
+            at.y > rect.y &&
+            at.y < rect.y + rect.height;
+          expect([node, covered]).toEqual([node, false]);
+        }
+      }
+    });
+
+    test('all racks and clients are in the viewport, and no client overlaps a node', () => {
+      for (const host of INDIA_HOSTS) {
+        const at = layout.nodes[host]!;
+        expect(at.x > 0 && at.x < width && at.y > 0 && at.y < height).toBe(true);
+      }
+      expect(layout.people.map(({ client }) => client)).toEqual([
+        'meera',
+        'kabir',
+        'divya',
+        'lata',
+      ]);
+      for (const { pin, client } of layout.people) {
+        expect(pin.x > 0 && pin.x < width && pin.y > 0 && pin.y < height).toBe(true);
+        const places = Object.values(layout.nodes);
+        expect([client, Math.min(...places.map((at) => distance(at, pin))) > layout.unit]).toEqual([
+          client,
+          true,
+        ]);
+      }
+    });
+
+    test('one straight drag can isolate Delhi', () => {
+      const across = (fibres: readonly string[]) =>
+        straightStroke(layout.cables, Object.values(layout.nodes), fibres, 20);
+      expect(across(INDIA_CUTS[0]!.fibres)).not.toBeNull();
+      if (height >= 300) expect(across(['mumbai-delhi'])).not.toBeNull();
+    });
+
+    test('the midpoint of every link is far enough from other links to tap', () => {
+      for (const cable of layout.cables) {
+        const middle = pointOnCable(cable, 500);
+        for (const other of layout.cables) {
+          if (other === cable) continue;
+          const apart = nearestPlace(other, middle).distance > 6;
+          expect([cable.fibre, other.fibre, apart]).toEqual([cable.fibre, other.fibre, true]);
+        }
+      }
+    });
+
+    test('with Delhi isolated, north and south India are shaded as different sides', () => {
+      const cut = INDIA_CUTS[0]!.fibres;
+      const joined = withJunctions(
+        groupsOf(india, cut, 'cp'),
+        Object.keys(layout.nodes),
+        layout.cables,
+        new Set(cut),
+      );
+      expect(
+        joined.map(({ hosts }) => hosts.filter((host) => !INDIA_HOSTS.includes(host))),
+      ).toEqual([['delhi'], ['mumbai', 'bengaluru', 'indore']]);
+      const washes = washesOf(layout, joined, new Map(cut.map((fibre) => [fibre, 500])));
+      const patternAt = (host: string): number[] =>
+        washes.areas
+          .filter(({ area }) =>
+            (area ?? []).some((ring) => insidePolygon(layout.nodes[host]!, ring)),
+          )
+          .map(({ pattern }) => pattern);
+      expect(patternAt('delhi')).toEqual([1]);
+      for (const host of ['bengaluru', 'indore']) expect(patternAt(host)).toEqual([2]);
+    });
+  },
+);
 
 test('the India map draws exactly the scenario’s links, and they connect all sites', () => {
   const parts = connectedComponents(Object.keys(atlas.hosts), atlas.cables, new Set());

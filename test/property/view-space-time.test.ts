@@ -38,7 +38,7 @@ describe('the space-time diagram’s time axis', () => {
     });
   });
 
-  test('labels the start of a busy period instead of a round time that is too near the edge', () => {
+  test('puts a tick at the start of a busy period if the round-numbered tick would be too near the edge', () => {
     const late = [{ from: 15_897_000, to: 16_020_000, width: 123_000 }];
     const { ticks } = timeScale(late, SPAN, { left: 100, right: 325, label: 70 });
     expect(ticks.map(({ time }) => time)).toEqual([15_897_000]);

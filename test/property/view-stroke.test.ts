@@ -51,48 +51,51 @@ const NAMED = {
   'navi mumbai': { fibres: ['harbour', 'sion-panvel-bridge', 'airoli'], apart: ['vashi'] },
 };
 
-describe.each(SIZES)('on a map of %i x %i', (width, height) => {
-  const layout = layoutFor([width, height]);
+describe.each(SIZES)(
+  'cutting links by dragging across a map of %i x %i pixels',
+  (width, height) => {
+    const layout = layoutFor([width, height]);
 
-  test.each(Object.entries(NAMED))(
-    'one straight drag cuts exactly the links of the %s',
-    (_, { fibres, apart }) => {
-      const stroke = straightStroke(layout.cables, nodesOf(layout), fibres, 40);
+    test.each(Object.entries(NAMED))(
+      'one straight drag across the map cuts exactly the links that isolate the region “%s”',
+      (_, { fibres, apart }) => {
+        const stroke = straightStroke(layout.cables, nodesOf(layout), fibres, 40);
 
-      expect(stroke?.marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
-      if (!stroke) return;
-      const { from, to } = stroke;
-      const line = Array.from({ length: 61 }, (__, i) => ({
-        x: from.x + ((to.x - from.x) * i) / 60,
-        y: from.y + ((to.y - from.y) * i) / 60,
-      }));
-      for (const pointer of ['mouse', 'finger'] as const) {
-        const marks = strokeCuts(line, layout.cables, nodesOf(layout), pointer);
-        expect(marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
-        expect(
-          marks.every(({ where }) => Number.isInteger(where) && where > 0 && where < 1000),
-        ).toBe(true);
+        expect(stroke?.marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
+        if (!stroke) return;
+        const { from, to } = stroke;
+        const line = Array.from({ length: 61 }, (__, i) => ({
+          x: from.x + ((to.x - from.x) * i) / 60,
+          y: from.y + ((to.y - from.y) * i) / 60,
+        }));
+        for (const pointer of ['mouse', 'finger'] as const) {
+          const marks = strokeCuts(line, layout.cables, nodesOf(layout), pointer);
+          expect(marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
+          expect(
+            marks.every(({ where }) => Number.isInteger(where) && where > 0 && where < 1000),
+          ).toBe(true);
+        }
+        const parts = connectedComponents(HOSTS, layout.cables, new Set(fibres));
+        expect(parts).toHaveLength(2);
+        expect(parts).toContainEqual(apart);
+      },
+    );
+
+    test('a loop drawn around a node cuts exactly that node’s links', () => {
+      for (const [host, node] of Object.entries(layout.nodes)) {
+        const ring = Array.from({ length: 40 }, (_, i) => ({
+          x: node.x + 16 * Math.cos((i / 39) * 2 * Math.PI),
+          y: node.y + 16 * Math.sin((i / 39) * 2 * Math.PI),
+        }));
+        const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(
+          ({ fibre }) => fibre,
+        );
+        const its = layout.cables.filter(({ a, b }) => a === host || b === host);
+        expect(cut).toEqual(its.map(({ fibre }) => fibre));
       }
-      const parts = connectedComponents(HOSTS, layout.cables, new Set(fibres));
-      expect(parts).toHaveLength(2);
-      expect(parts).toContainEqual(apart);
-    },
-  );
-
-  test('a loop drawn around a node cuts exactly that node’s links', () => {
-    for (const [host, node] of Object.entries(layout.nodes)) {
-      const ring = Array.from({ length: 40 }, (_, i) => ({
-        x: node.x + 16 * Math.cos((i / 39) * 2 * Math.PI),
-        y: node.y + 16 * Math.sin((i / 39) * 2 * Math.PI),
-      }));
-      const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(
-        ({ fibre }) => fibre,
-      );
-      const its = layout.cables.filter(({ a, b }) => a === host || b === host);
-      expect(cut).toEqual(its.map(({ fibre }) => fibre));
-    }
-  });
-});
+    });
+  },
+);
 
 test('positions along a link’s curve are evenly spaced by arc length', () => {
   forAll(anyCable, fc.nat(999), ([, cable], where) => {

@@ -54,7 +54,10 @@ const factor = fc.double({ min: 0.1, max: 10, noNaN: true });
 const anyView: fc.Arbitrary<MapViewTransform> = fc
   .tuple(fc.double({ min: 1.01, max: CLOSEST, noNaN: true }), spot)
   .map(([k, at]) => zoomedView(WHOLE, at, k));
-/** Generate an index, so that a failure does not print a whole layout. */
+/**
+ * Generates an index into `LAYOUTS` rather than the layout itself, so that a failing case does not print a whole
+ * layout.
+ */
 const anyLayoutIndex = fc.nat(LAYOUTS.length - 1);
 const layoutAt = (index: number): MapLayout => {
   const layout = LAYOUTS[index];
@@ -68,7 +71,7 @@ const unzoomed = ({ k, x, y }: MapViewTransform, at: Point): Point => ({
   y: (at.y - y) / k,
 });
 
-describe('the zoom transform', () => {
+describe('the map’s zoom and pan transform', () => {
   test('stays within its limits under any gestures', () => {
     const act = fc.tuple(spot, spot, factor);
     forAll(fc.array(act, { maxLength: 30 }), (acts) => {
@@ -114,7 +117,7 @@ describe('the zoom transform', () => {
   });
 });
 
-describe('the zoomed layout', () => {
+describe('the map layout after zooming', () => {
   test('is the original object at scale 1', () => {
     for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
@@ -175,7 +178,7 @@ describe('the zoomed layout', () => {
   });
 });
 
-describe('a drag that cuts cables', () => {
+describe('dragging across a zoomed map to cut links', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
   test('crosses the same links at the same positions at any zoom @prove', () => {
@@ -232,7 +235,7 @@ describe('a drag that cuts cables', () => {
   });
 });
 
-describe('partition shading', () => {
+describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
     'covers the same land and sites at any zoom: %s @prove',
     (...fibres) => {
@@ -269,7 +272,7 @@ describe('partition shading', () => {
   );
 });
 
-describe('partition labels', () => {
+describe('the labels of a partition’s sides on a zoomed map', () => {
   const cut = new Set(ISLAND);
   const plated = LAYOUTS.map((whole) => {
     const chips = connectedComponents(HOSTS, whole.cables, cut).map((hosts, i) => ({
@@ -349,7 +352,7 @@ describe('partition labels', () => {
     });
   });
 
-  test('keep their original positions at scale 1', () => {
+  test('keep their original positions when the map is not zoomed', () => {
     for (const { whole, plates } of plated) {
       expect(settledPlates(whole, plates, 'nariman-point', ['bkc'], [])).toEqual(plates);
     }
@@ -357,7 +360,7 @@ describe('partition labels', () => {
 });
 
 describe('keyboard focus on a zoomed map', () => {
-  test('pans a value label into view from anywhere @prove', () => {
+  test('pans the map until the focused replica’s label is visible, from any zoom and position @prove', () => {
     forAll(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);

@@ -105,7 +105,7 @@ function expectTrue({ after, before }: OrderCycle, all: readonly OperationRecord
   expect(way.at(-1)).toBe(1);
 }
 
-test('explanations of random violations are true of their histories @prove', () => {
+test('for random histories, every statement in the explanation of a violation is true @prove', () => {
   const told = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
   forAll(500, numbers, (ns) => {
@@ -149,7 +149,7 @@ test('every reads-from edge matches a version that the reader returned', () => {
   expect(edges).toBeGreaterThan(100);
 });
 
-test('an explanation fills in a chain of updates when the witness names only its two ends', () => {
+test('a violation is explained even if its witness names only the first and last of a chain of updates', () => {
   const ns = Array.from({ length: 700 }, (_, at) => (475_140 * (at + 1) * (at + 3)) % 1_000_003);
   const history = historyOf(ns, 7);
   const recordOf = history.operation.bind(history);
@@ -205,9 +205,11 @@ test('of several cycles, the one through the given operation is chosen', () => {
   // Operation 9 is in no cycle: fall back to the cycle with the stale read.
   expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
   expect(contradictionOf([past, old], 0)).toBeNull();
-  // Operation 7 only leads into a cycle, so it is treated like operation 9, which is in none.
+  // Operation 7 has an edge into a cycle but is not on one. It therefore gets the same fallback result as operation 9,
+  // which has no edges at all.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
-  // If the cycle has two consecutive overwrite edges, the explanation starts from the first.
+  // This cycle has two overwrite edges in a row (`old`, then `older`). The explanation must start from the first of
+  // them.
   const older = step(2, 0, 'overwrite');
   expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
 });

@@ -15,7 +15,10 @@ interface Open {
   saw: VersionId | null;
 }
 
-/** Decodes random numbers into a history. `lies` is the percent chance of returning a random version. */
+/**
+ * Builds a history of a replicated store, using `numbers` as its random choices. `lies` is the chance, in percent, that
+ * the store returns a randomly chosen version.
+ */
 export function storeHistory(
   numbers: readonly number[],
   { clients = 3, copies = 2, operations = 10, lies = 3 } = {},

@@ -73,31 +73,37 @@ function transactionsFrom(drawn: readonly Draw[], single: boolean): WeakModelTra
 
 describe.each([
   ['single operations', 1, MODELS],
-  // Weak causal consistency is defined for single reads only.
+  // Skip weak causal consistency for transactions, because it is defined only for single operations.
   ['transactions', 3, MODELS.filter((model) => model !== 'weak-causal')],
-] as const)('%s', (_, accesses, models) => {
-  test.each(models)('the %s verdict matches the brute-force oracle', (model) => {
-    const seen = { ok: 0, violated: 0 };
-    forAll(RUNS, draws(accesses), (drawn) => {
-      const transactions = transactionsFrom(drawn, accesses === 1);
-      const { verdict, proof } = new WeakModels(transactions).judge(model);
-      expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');
-      seen[verdict as 'ok' | 'violated']++;
-      if (proof?.kind !== 'cycle' && proof?.kind !== 'search') return;
-      const { operations } = proof;
-      const judged = (left: readonly number[]): unknown =>
-        new WeakModels(subHistory(transactions, left)).judge(model).verdict;
-      expect(judged(operations)).toBe('violated');
-      for (const each of operations) {
-        expect(judged(operations.filter((other) => other !== each))).toBe('ok');
-      }
-    });
-    expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(RUNS / 50);
-  });
+] as const)('weak consistency models on random histories of %s', (_, accesses, models) => {
+  test.each(models)(
+    'the checker’s verdict for the model %s matches that of a brute-force search',
+    (model) => {
+      const seen = { ok: 0, violated: 0 };
+      forAll(RUNS, draws(accesses), (drawn) => {
+        const transactions = transactionsFrom(drawn, accesses === 1);
+        const { verdict, proof } = new WeakModels(transactions).judge(model);
+        expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');
+        seen[verdict as 'ok' | 'violated']++;
+        if (proof?.kind !== 'cycle' && proof?.kind !== 'search') return;
+        const { operations } = proof;
+        const judged = (left: readonly number[]): unknown =>
+          new WeakModels(subHistory(transactions, left)).judge(model).verdict;
+        expect(judged(operations)).toBe('violated');
+        for (const each of operations) {
+          expect(judged(operations.filter((other) => other !== each))).toBe('ok');
+        }
+      });
+      expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(RUNS / 50);
+    },
+  );
 });
 
-describe('a sequential consistency violation with no single cycle', () => {
-  /** Sessions that are not sequentially consistent if the value `x` is written before the value `3 - x`. */
+describe('a history that is not sequentially consistent, although no single dependency cycle proves it', () => {
+  /**
+   * Builds client sessions that violate sequential consistency if the key "x" is set to the value `x` before it is set
+   * to `3 - x`. The argument `x` is 1 or 2.
+   */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,
     `w ${key} 2, w ${key}-two 1`,
@@ -145,7 +151,7 @@ describe('a sequential consistency violation with no single cycle', () => {
   });
 });
 
-test('a read of a value written twice, or of a written null, gives the verdict unknown', () => {
+test('the verdict is unknown if a read’s writer is ambiguous: its value was written twice, or is a null that was also written', () => {
   const undecided = { verdict: 'unknown', why: 'undecided', proof: null };
   for (const value of [1, null]) {
     const [write, read] = (['write', 'read'] as const).map((f): TransactionAccess => ({

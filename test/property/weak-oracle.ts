@@ -30,8 +30,8 @@ function explained(
   const writes = (i: number, key: string): readonly Held[] =>
     all[i]!.accesses.filter((each) => each.f === 'write' && each.key === key).map((e) => e.value);
   /**
-   * For each transaction, its reads of other transactions' writes as [key, writer], or null if some read is
-   * impossible.
+   * Maps each transaction to the [key, writer] pairs that it read from other transactions. The entry is null if one of
+   * the transaction's reads is impossible.
    */
   const reads = new Map(there.map((i) => [i, outside(i)]));
   function outside(by: number): readonly (readonly [key: string, from: number])[] | null {
@@ -56,7 +56,10 @@ function explained(
   const wr: Order = (a, b) => readsOf(b).some(([, from]) => from === a);
   const co = closure(there, (a, b) => so(a, b) || wr(a, b));
   const isWriter = (i: number): boolean => all[i]!.accesses.some(({ f }) => f === 'write');
-  /** True if, in some order that respects `before`, every `judged` transaction reads the latest writes. */
+  /**
+   * True if the transactions `nodes` have a total order, consistent with `before`, in which each transaction selected
+   * by `judged` reads the latest preceding write of every key that it reads.
+   */
   const latest = (nodes: readonly number[], before: Order, judged: (i: number) => boolean) =>
     someOrder(nodes, before, (i, earlier) =>
       readsOf(i).every(([key, from]) => {
@@ -94,7 +97,8 @@ function explained(
         there,
         (a, b) => so(a, b) || wr(a, b),
         (reader, earlier) => {
-          // True if the model requires the transaction `seen` to be visible to the reader's `nth` read.
+          // True if the consistency model requires the read number `nth` of transaction `reader` to see the writes of
+          // transaction `seen`.
           const mustSee = (seen: number, nth: number): boolean => {
             if (model === 'causal-convergence') return co(seen, reader);
             if (model === 'read-atomic') return so(seen, reader) || wr(seen, reader);
@@ -122,7 +126,10 @@ function closure(nodes: readonly number[], order: Order): Order {
   return (a, b) => reached.get(a)!.has(b);
 }
 
-/** Tries every order that respects `before`. `fits` receives a node and its predecessors in order. */
+/**
+ * True if some ordering of `nodes` respects `before` and passes `fits` at every node. `fits` receives a node and the
+ * nodes placed before it, in order.
+ */
 function someOrder(
   nodes: readonly number[],
   before: Order,

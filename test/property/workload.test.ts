@@ -218,7 +218,8 @@ test('a request cannot be reported as failed while an earlier attempt is unanswe
   expect(refused.runUntil(1_000_000)).toMatchObject([{ outcome: 'unknown', finishedAt: 500_000 }]);
   expect(refused.requests.length).toBe(3);
 
-  // A late reply to the first attempt counts, even between a failure and the next retry.
+  // The first attempt's success arrives late, at 115 ms, after the second attempt has failed and before the third is
+  // sent. It still completes the operation as `ok`.
   const late = new ClientHarness([client], (_, attempt) =>
     attempt === 0 ? ok(115_000)() : { after: 1000, reply: refusal },
   );
@@ -226,7 +227,7 @@ test('a request cannot be reported as failed while an earlier attempt is unanswe
   expect(late.runUntil(1_000_000)).toMatchObject([{ outcome: 'ok', finishedAt: 115_000 }]);
 });
 
-test('a client set to follow a writer reads each written key after the configured delay', () => {
+test('a client with `follows` reads the key of each successful write by the followed client, after the configured delay', () => {
   const workload = { ...CROWD, readShare: 0.3, blind: true, removeShare: 0.25 };
   const answer = ({ op }: Request) => ({
     after: 10_000,

@@ -55,144 +55,154 @@ const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const WEST = ['western-line', 'airoli'];
 const NAVI = ['harbour', 'sion-panvel-bridge', 'airoli'];
 
-describe.each(VIEWPORTS)('$language at $width x $height', ({ width, height, names }) => {
-  const texts = Object.entries(names).map(([host, [name, shortName]]) => ({
-    host,
-    name,
-    shortName,
-    value: '₹600',
-  }));
-  const layout = layOut(MUMBAI, { width, height }, texts);
-  const whole: Rect = { x: 0, y: 0, width, height };
-  const inside = (r: Rect): boolean =>
-    r.x >= 0 && r.y >= 0 && r.x + r.width <= width && r.y + r.height <= height;
-
-  test('value labels are in the viewport and overlap no other label, node or link', () => {
-    expect(layout.signs).toHaveLength(5);
-    for (const sign of layout.signs) {
-      expect(inside(sign.rect)).toBe(true);
-      for (const other of layout.signs) {
-        if (other === sign) continue;
-        expect(overlaps(grown(sign.rect, layout.gap), other.rect)).toBe(false);
-      }
-      for (const node of Object.values(layout.nodes)) {
-        expect(overlaps(sign.rect, squareAround(node, 0.5 * layout.unit))).toBe(false);
-      }
-      const near = layout.cables.filter(({ points }) =>
-        points.some((p) => holds(grown(sign.rect, 0.5 * layout.cableWidth), p)),
-      );
-      expect(near.map(({ fibre }) => fibre)).toEqual([]);
-    }
-  });
-
-  test('client markers are in the viewport and overlap neither value labels nor each other', () => {
-    const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
-    expect(pins).toHaveLength(2);
-    for (const pin of pins) {
-      expect(inside(pin)).toBe(true);
-      expect(layout.signs.some(({ rect }) => overlaps(rect, pin))).toBe(false);
-      expect(pins.filter((other) => overlaps(other, pin))).toHaveLength(1);
-    }
-  });
-
-  test('every node lies on its own landmass', () => {
-    for (const land of MUMBAI.rings) {
-      const shape = layout.lands.find(({ id }) => id === land.id);
-      for (const host of land.hosts) {
-        const node = layout.nodes[host];
-        // Probe nearby points too: smoothing moves the coast of Worli's narrow peninsula slightly.
-        const probes = node
-          ? [
-              node,
-              ...[-4, 4].flatMap((d) => [
-                { x: node.x + d, y: node.y },
-                { x: node.x, y: node.y + d },
-              ]),
-            ]
-          : [];
-        expect(probes.some((p) => shape !== undefined && insidePolygon(p, shape.ring))).toBe(true);
-      }
-    }
-  });
-
-  test.each([
-    ['island city', ISLAND],
-    ['western suburbs', WEST],
-    ['navi mumbai', NAVI],
-    ['two cuts', [...ISLAND, ...NAVI]],
-  ])('partition labels and the quorum counter overlap nothing, for the %s', (_, fibres) => {
-    const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
-    const chips = parts.map((hosts, i) => ({
-      group: String(i),
-      pattern: 1 as const,
-      name: 'South',
-      copies: `${hosts.length} of 5 copies`,
-      short: '2/5',
-      room: { full: 'answers alone', brief: 'answers' },
-      statement: { full: 'cannot decide', brief: 'refuses' },
-      hosts,
+describe.each(VIEWPORTS)(
+  'the map layout in $language at $width x $height',
+  ({ width, height, names }) => {
+    const texts = Object.entries(names).map(([host, [name, shortName]]) => ({
+      host,
+      name,
+      shortName,
+      value: '₹600',
     }));
-    const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
-    const corner: Rect = { x: width - 100, y: 0, width: 100, height: 44 };
-    const plates = placePlates(layout, { chips, counter }, ['bkc'], [corner]);
-    const placed = [
-      ...plates.chips.map(({ rect }) => rect),
-      ...(plates.counter ? [plates.counter] : []),
-    ];
-    expect(plates.chips).toHaveLength(parts.length);
-    // The quorum counter ("2 of 5") must stay near its host, or it would appear to belong to another.
-    const host = layout.nodes['nariman-point'];
-    const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
-    expect(reach).toBeLessThan(6.01 * layout.unit);
-    if (width > 360) expect(plates.counter).not.toBeNull();
-    for (const rect of placed) {
-      expect(inside(rect)).toBe(true);
-      expect(overlaps(rect, corner)).toBe(false);
-      expect(placed.filter((other) => overlaps(grown(rect, layout.gap - 0.5), other))).toHaveLength(
-        1,
-      );
-      expect(layout.signs.some((sign) => overlaps(grown(rect, layout.gap - 0.5), sign.rect))).toBe(
-        false,
-      );
-      expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(false);
-    }
-  });
+    const layout = layOut(MUMBAI, { width, height }, texts);
+    const whole: Rect = { x: 0, y: 0, width, height };
+    const inside = (r: Rect): boolean =>
+      r.x >= 0 && r.y >= 0 && r.x + r.width <= width && r.y + r.height <= height;
 
-  test('the pointer’s tooltip stays in the viewport and clear of the finger', () => {
-    const size = { width: 180, height: 34 };
-    for (const share of [0, 0.25, 0.5, 0.75, 1]) {
-      const tip: Point = { x: share * width, y: (1 - share) * height };
-      const corner = bubbleCorner(layout, size, tip, [], 'finger');
-      expect(inside({ ...corner, ...size })).toBe(true);
-      expect(holds({ ...corner, ...size }, tip)).toBe(false);
-    }
-    expect(whole.width).toBe(width);
-  });
-
-  test.each([
-    ['island city', ISLAND],
-    ['western suburbs', WEST],
-    ['two cuts', [...ISLAND, ...NAVI]],
-  ])('each site lies in the shading of its own partition: %s', (_, fibres) => {
-    const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
-    const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
-    const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
-    const washes = washesOf(layout, groups, cutAt);
-    for (const land of layout.lands.filter(({ id }) => id === 'salsette' || id === 'mainland')) {
-      for (const host of land.hosts) {
-        const node = layout.nodes[host] ?? { x: -1, y: -1 };
-        const covering = washes.areas
-          .filter(
-            (wash) => wash.land === land.id && (wash.area === null || covers(wash.area, node)),
-          )
-          .map(({ pattern }) => pattern);
-        expect(covering).toEqual(
-          groups.filter(({ hosts }) => hosts.includes(host)).map(({ pattern }) => pattern),
+    test('value labels are in the viewport and overlap no other label, node or link', () => {
+      expect(layout.signs).toHaveLength(5);
+      for (const sign of layout.signs) {
+        expect(inside(sign.rect)).toBe(true);
+        for (const other of layout.signs) {
+          if (other === sign) continue;
+          expect(overlaps(grown(sign.rect, layout.gap), other.rect)).toBe(false);
+        }
+        for (const node of Object.values(layout.nodes)) {
+          expect(overlaps(sign.rect, squareAround(node, 0.5 * layout.unit))).toBe(false);
+        }
+        const near = layout.cables.filter(({ points }) =>
+          points.some((p) => holds(grown(sign.rect, 0.5 * layout.cableWidth), p)),
         );
+        expect(near.map(({ fibre }) => fibre)).toEqual([]);
       }
-    }
-  });
-});
+    });
+
+    test('client markers are in the viewport and overlap neither value labels nor each other', () => {
+      const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
+      expect(pins).toHaveLength(2);
+      for (const pin of pins) {
+        expect(inside(pin)).toBe(true);
+        expect(layout.signs.some(({ rect }) => overlaps(rect, pin))).toBe(false);
+        expect(pins.filter((other) => overlaps(other, pin))).toHaveLength(1);
+      }
+    });
+
+    test('every node lies on its own landmass', () => {
+      for (const land of MUMBAI.rings) {
+        const shape = layout.lands.find(({ id }) => id === land.id);
+        for (const host of land.hosts) {
+          const node = layout.nodes[host];
+          // Probe nearby points too: smoothing moves the coast of Worli's narrow peninsula slightly.
+          const probes = node
+            ? [
+                node,
+                ...[-4, 4].flatMap((d) => [
+                  { x: node.x + d, y: node.y },
+                  { x: node.x, y: node.y + d },
+                ]),
+              ]
+            : [];
+          expect(probes.some((p) => shape !== undefined && insidePolygon(p, shape.ring))).toBe(
+            true,
+          );
+        }
+      }
+    });
+
+    test.each([
+      ['island city', ISLAND],
+      ['western suburbs', WEST],
+      ['navi mumbai', NAVI],
+      ['two cuts', [...ISLAND, ...NAVI]],
+    ])('partition labels and the quorum counter overlap nothing, for the %s', (_, fibres) => {
+      const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
+      const chips = parts.map((hosts, i) => ({
+        group: String(i),
+        pattern: 1 as const,
+        name: 'South',
+        copies: `${hosts.length} of 5 copies`,
+        short: '2/5',
+        room: { full: 'answers alone', brief: 'answers' },
+        statement: { full: 'cannot decide', brief: 'refuses' },
+        hosts,
+      }));
+      const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
+      const corner: Rect = { x: width - 100, y: 0, width: 100, height: 44 };
+      const plates = placePlates(layout, { chips, counter }, ['bkc'], [corner]);
+      const placed = [
+        ...plates.chips.map(({ rect }) => rect),
+        ...(plates.counter ? [plates.counter] : []),
+      ];
+      expect(plates.chips).toHaveLength(parts.length);
+      // The quorum counter ("2 of 5") must stay near its host, or it would appear to belong to another.
+      const host = layout.nodes['nariman-point'];
+      const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
+      expect(reach).toBeLessThan(6.01 * layout.unit);
+      if (width > 360) expect(plates.counter).not.toBeNull();
+      for (const rect of placed) {
+        expect(inside(rect)).toBe(true);
+        expect(overlaps(rect, corner)).toBe(false);
+        expect(
+          placed.filter((other) => overlaps(grown(rect, layout.gap - 0.5), other)),
+        ).toHaveLength(1);
+        expect(
+          layout.signs.some((sign) => overlaps(grown(rect, layout.gap - 0.5), sign.rect)),
+        ).toBe(false);
+        expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(false);
+      }
+    });
+
+    test('the pointer’s tooltip stays in the viewport and clear of the finger', () => {
+      const size = { width: 180, height: 34 };
+      for (const share of [0, 0.25, 0.5, 0.75, 1]) {
+        const tip: Point = { x: share * width, y: (1 - share) * height };
+        const corner = bubbleCorner(layout, size, tip, [], 'finger');
+        expect(inside({ ...corner, ...size })).toBe(true);
+        expect(holds({ ...corner, ...size }, tip)).toBe(false);
+      }
+      expect(whole.width).toBe(width);
+    });
+
+    test.each([
+      ['island city', ISLAND],
+      ['western suburbs', WEST],
+      ['two cuts', [...ISLAND, ...NAVI]],
+    ])(
+      'on the map, each site lies in the area shaded for its own side of the partition: %s',
+      (_, fibres) => {
+        const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
+        const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
+        const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
+        const washes = washesOf(layout, groups, cutAt);
+        for (const land of layout.lands.filter(
+          ({ id }) => id === 'salsette' || id === 'mainland',
+        )) {
+          for (const host of land.hosts) {
+            const node = layout.nodes[host] ?? { x: -1, y: -1 };
+            const covering = washes.areas
+              .filter(
+                (wash) => wash.land === land.id && (wash.area === null || covers(wash.area, node)),
+              )
+              .map(({ pattern }) => pattern);
+            expect(covering).toEqual(
+              groups.filter(({ hosts }) => hosts.includes(host)).map(({ pattern }) => pattern),
+            );
+          }
+        }
+      },
+    );
+  },
+);
 
 const covers = (rings: readonly (readonly Point[])[], p: Point): boolean =>
   rings.filter((ring) => insidePolygon(p, ring)).length % 2 === 1;
@@ -285,78 +295,84 @@ test.each(
   Object.keys(NAMES).flatMap((language) =>
     [389, 434, 474, 483, 533, 578].map((height) => [language, height] as const),
   ),
-)('%s: on a phone map %i px high, the South label is below the North label', (language, height) => {
-  const texts = Object.entries(NAMES[language] ?? {}).map(([host, [name, shortName]]) => ({
-    host,
-    name,
-    shortName,
-    value: '₹500',
-  }));
-  const layout = layOut(MUMBAI, { width: 390, height }, texts);
-  const chips = [
-    ['South', 'nariman-point', 'worli'],
-    ['North', 'bkc', 'andheri', 'vashi'],
-  ].map(([name = '', ...hosts]) => ({
-    group: name,
-    pattern: 1 as const,
-    name,
-    copies: `${hosts.length} of 5 copies`,
-    short: `${hosts.length}/5`,
-    room: { full: 'cannot decide', brief: 'refuses' },
-    statement: { full: 'cannot decide', brief: 'refuses' },
-    hosts,
-  }));
-  const corner: Rect = { x: 280, y: height - 56, width: 110, height: 56 };
-  const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
-  for (const reached of [counter, null]) {
-    const placed = placePlates(layout, { chips, counter: reached }, ['bkc'], [corner]).chips;
-    const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
-    expect(heights['South']).toBeGreaterThan(heights['North']!);
-  }
-});
+)(
+  'in the language %s, on a phone map %i px high, the South label is below the North label',
+  (language, height) => {
+    const texts = Object.entries(NAMES[language] ?? {}).map(([host, [name, shortName]]) => ({
+      host,
+      name,
+      shortName,
+      value: '₹500',
+    }));
+    const layout = layOut(MUMBAI, { width: 390, height }, texts);
+    const chips = [
+      ['South', 'nariman-point', 'worli'],
+      ['North', 'bkc', 'andheri', 'vashi'],
+    ].map(([name = '', ...hosts]) => ({
+      group: name,
+      pattern: 1 as const,
+      name,
+      copies: `${hosts.length} of 5 copies`,
+      short: `${hosts.length}/5`,
+      room: { full: 'cannot decide', brief: 'refuses' },
+      statement: { full: 'cannot decide', brief: 'refuses' },
+      hosts,
+    }));
+    const corner: Rect = { x: 280, y: height - 56, width: 110, height: 56 };
+    const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
+    for (const reached of [counter, null]) {
+      const placed = placePlates(layout, { chips, counter: reached }, ['bkc'], [corner]).chips;
+      const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
+      expect(heights['South']).toBeGreaterThan(heights['North']!);
+    }
+  },
+);
 
 /** Font widths relative to Noto Sans (1); 1.28 is a monospace font. */
-describe.each([1, 1.1, 1.2, 1.28])('in a font %f times as wide', (times) => {
-  beforeAll(() => void fitTo((text) => times * textWidth(text, 100)));
-  afterAll(() => void fitTo(() => 0));
+describe.each([1, 1.1, 1.2, 1.28])(
+  'the map layout with a font %f times as wide as the default',
+  (times) => {
+    beforeAll(() => void fitTo((text) => times * textWidth(text, 100)));
+    afterAll(() => void fitTo(() => 0));
 
-  test.each(MUMBAI_CUTS)(
-    'each side of the partition $id has room to show its replica count',
-    ({ groups }) => {
-      const { statements, statementsBrief, ofCopies } = en.map;
-      const chips = groups.map(({ name, hosts }) => {
-        const statementText = {
-          full: statements['answers-alone'],
-          brief: statementsBrief['answers-alone'],
-        };
-        return {
-          group: name,
-          pattern: 1 as const,
-          name: groupName(en, name),
-          copies: ofCopies({ copies: hosts.length, of: 5 }),
-          short: `${hosts.length}/5`,
-          room: statementText,
-          statement: statementText,
-          hosts,
-        };
-      });
-      const texts = Object.entries(NAMES['English']!).map(([host, [name, shortName]]) => ({
-        host,
-        name,
-        shortName,
-        value: '₹600',
-      }));
-      for (const size of [
-        { width: 360, height: 260 },
-        { width: 390, height: 437 },
-      ]) {
-        const layout = layOut(MUMBAI, size, texts);
-        const placed = placePlates(layout, { chips, counter: null }, ['bkc'], []).chips;
-        expect(placed.map(({ copies }) => copies)).toEqual(chips.map(() => expect.any(String)));
-      }
-    },
-  );
-});
+    test.each(MUMBAI_CUTS)(
+      'the label of each side of the partition $id has room for that side’s replica count',
+      ({ groups }) => {
+        const { statements, statementsBrief, ofCopies } = en.map;
+        const chips = groups.map(({ name, hosts }) => {
+          const statementText = {
+            full: statements['answers-alone'],
+            brief: statementsBrief['answers-alone'],
+          };
+          return {
+            group: name,
+            pattern: 1 as const,
+            name: groupName(en, name),
+            copies: ofCopies({ copies: hosts.length, of: 5 }),
+            short: `${hosts.length}/5`,
+            room: statementText,
+            statement: statementText,
+            hosts,
+          };
+        });
+        const texts = Object.entries(NAMES['English']!).map(([host, [name, shortName]]) => ({
+          host,
+          name,
+          shortName,
+          value: '₹600',
+        }));
+        for (const size of [
+          { width: 360, height: 260 },
+          { width: 390, height: 437 },
+        ]) {
+          const layout = layOut(MUMBAI, size, texts);
+          const placed = placePlates(layout, { chips, counter: null }, ['bkc'], []).chips;
+          expect(placed.map(({ copies }) => copies)).toEqual(chips.map(() => expect.any(String)));
+        }
+      },
+    );
+  },
+);
 
 test.each([
   [640, 659],

@@ -181,7 +181,8 @@ test('the cross that marks a dropped message fades out after 1.5 s and does not 
   expect(opacity(2650, [dead])).toBeCloseTo(0.5);
   expect(opacity(2800, [dead])).toBeUndefined();
   expect(opacity(9000, [dead])).toBeUndefined();
-  // Once a message is no longer in the frame, its id can be reused for a new cross.
+  // Once a frame no longer contains the message, its id is forgotten. A later dropped message with that id gets a new
+  // cross.
   expect(opacity(9100, [])).toBeUndefined();
   expect(opacity(9200, [dead])).toBe(0);
 });

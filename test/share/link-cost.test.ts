@@ -1,4 +1,7 @@
-/** Tests the cost of links whose runs share a long scenario. Counts calls, since timings vary by machine. */
+/**
+ * Tests that a share link with several runs of one long scenario is cheap to process. It counts validation calls
+ * instead of measuring time, which varies by machine.
+ */
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
@@ -69,7 +72,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding validates a shared scenario no more often with 18 extra runs than with none @prove', () => {
+test('decoding a link validates its scenario just as often whether the link holds one run or 18 more runs of that scenario @prove', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));
@@ -80,12 +83,14 @@ test('decoding validates a shared scenario no more often with 18 extra runs than
 
 test('re-encoding a link and listing its branches serialize each scenario object at most once', () => {
   const { run, ...link } = decoded(longLink('again', true));
-  // Mimic the worker's replies: one clone for the run and its branches, one per compared run.
+  // Copy the objects as the workers' messages would: the main run and its branches arrive in one clone, and each
+  // side-by-side run in its own.
   const held = structuredClone({ run, branches: link.branches });
   const compare = link.compare.map((other) => structuredClone(other));
   const again = { ...link, ...held, compare };
   let times = 0;
-  // The count includes one serialization for the link text itself.
+  // The limit allows one serialization for the main run's scenario, one for each compared run, and one for the link
+  // text itself.
   const texts = countSerializations(() => ({ times } = countValidations(() => encodeLink(again))));
   expect(times).toBe(0);
   expect(texts).toBeLessThanOrEqual(1 + COMPARED_MAX + 1);

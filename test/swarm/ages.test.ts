@@ -36,7 +36,7 @@ test(`${SEEDS} random runs in which reads report their staleness violate no prop
   expect(broken()).toEqual([]);
 });
 
-test('detects a restarted replica that forgets its undelivered writes @prove', () => {
+test('random runs detect an injected bug in which a restarted replica forgets which of its writes were undelivered @prove', () => {
   bug.on = true;
   expect(broken()).toContain('no-older-than-told');
 });

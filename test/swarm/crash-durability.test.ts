@@ -26,7 +26,10 @@ const END = 14 * SECOND;
 const KEYS = mumbai.hosts.map((_, i) => `wallet-${i}`);
 const CRASH = purpose('test/crash');
 
-/** Each client is the only writer of its key, so its last write must survive. */
+/**
+ * Creates a client that is the only writer of its key. Nobody else can overwrite that key, so the client's last
+ * acknowledged write must survive.
+ */
 function client(index: number): ClientSettings {
   const { id, site } = mumbai.hosts[index]!;
   return clientAt(site, {
@@ -141,7 +144,10 @@ test('Raft: crashes lose no acknowledged write, and no replica votes twice in a 
   expect(votes).toBeGreaterThan(RUNS * 20);
 });
 
-/** Returns acknowledged writes newer than any replica's version of their key, without using the metrics. */
+/**
+ * Finds lost writes independently of the engine's own metrics: the acknowledged writes that are newer than the version
+ * every replica holds for their key.
+ */
 function missing(simulation: Simulation): number[] {
   return KEYS.flatMap((key) => {
     const held = simulation.replicas.map(({ slot }) => simulation.held(slot, key)!.id);

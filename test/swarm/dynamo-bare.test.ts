@@ -60,7 +60,10 @@ function survivors(nodes: Cluster, key: string): number[] {
   return [...new Set(ids)].filter((id) => id !== INITIAL);
 }
 
-/** Returns the newest version ever applied on any replica. It must survive, acknowledged or not. */
+/**
+ * Returns the id of the newest version of `key` in any replica's journal, or an empty list. This is the version that
+ * must survive, whether or not its write was acknowledged.
+ */
 function newestOnDisk(nodes: Cluster, key: string): number[] {
   const newest = nodes.journals
     .flat()

@@ -18,7 +18,8 @@ test.each<{ means: string; knobs: Knobs }>([
   { means: 'hints and anti-entropy', knobs: { dynamo: {}, crashes: true } },
   {
     means: 'anti-entropy alone',
-    // Each round syncs one peer and may be lost, so converging in time needs four rounds a second.
+    // An anti-entropy round syncs with only one peer, and its messages may be lost. Four rounds a second are needed for
+    // the replicas to converge before the run ends.
     knobs: { dynamo: { hintedHandoff: false, antiEntropyInterval: 250_000 }, crashes: true },
   },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
@@ -56,7 +57,7 @@ function metBy(record: OperationRecord): number | undefined {
   return record.op.f === 'read' ? record.seen?.id : record.id;
 }
 
-test('sticky clients with R = W = 1 get read-your-writes and monotonic reads without crashes @prove', () => {
+test('if no replica crashes, clients that stay with one replica get read-your-writes and monotonic reads at R = W = 1 @prove', () => {
   let reads = 0;
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const simulation = runRandomDynamo(seed, { dynamo: { n: 5 }, crashes: false, level: 'ONE' });

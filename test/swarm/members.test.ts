@@ -29,7 +29,7 @@ test('the last requested membership eventually takes effect, with no change left
   expect(broken({ crash: 0, pause: 0 })).toEqual([]);
 });
 
-test('detects a Raft that ignores membership requests @prove', () => {
+test('the membership check fails for a faulty Raft that ignores requests to change its members @prove', () => {
   operator.ignored = true;
   expect(broken({ crash: 0, pause: 0 }).length).toBeGreaterThan(0);
 });

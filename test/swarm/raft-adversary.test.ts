@@ -44,7 +44,7 @@ const FROM: Partial<Record<RaftBug, number>> = {
   'vote-not-persisted': 164,
 };
 
-test.each(SOUGHT)('the adversary detects the injected bug %s', (bug) => {
+test.each(SOUGHT)('a random adversarial schedule exposes the injected Raft bug %s', (bug) => {
   const { [bug]: from = 1 } = FROM;
   const seeds = Array.from({ length: MUTANT_SEEDS }, (_, i) => ((from - 1 + i) % MUTANT_SEEDS) + 1);
   const found = seeds.find((seed) => {

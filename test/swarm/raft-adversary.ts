@@ -124,7 +124,8 @@ class Adversary {
     const { from, to, message } = inFlight[at]!;
     const luck = this.roll(100);
     const { loss, duplicates } = this.rates;
-    // Never duplicate a forwarded request: one copy could be reported as failed while the other is applied.
+    // Never duplicate a client request that a follower forwards to the leader. One duplicate could be reported to the
+    // client as failed while the other is applied.
     const again = luck < duplicates && message.kind !== 'forward';
     if (!again) inFlight.splice(at, 1);
     const apart = this.partitioned.includes(from) !== this.partitioned.includes(to);
@@ -214,7 +215,7 @@ class Adversary {
         this.close(client, reply);
         continue;
       }
-      // Only this attempt failed. The operation fails once all of its attempts have.
+      // One attempt has failed, so count it off. The operation itself fails only once all of its attempts have failed.
       const left = { id, attempts: open.attempts - 1 };
       this.open[client] = left;
       const up = this.cluster.seats.findIndex(({ state }) => state !== null);

@@ -4,7 +4,10 @@ import { entriesFrom, termAt } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState, RaftTypes } from '../../src/engine/protocol/raft/state.ts';
 import { runAdversary } from './raft-adversary.ts';
 
-/** Deep-copies a replica's state, with only its own entries from the log array that clones share. */
+/**
+ * Deep-copies a replica's state. Clones share one log array, so only the entries that belong to this replica's log are
+ * copied.
+ */
 function snapshotOf(state: RaftState): unknown {
   const { log, ...rest } = state;
   return structuredClone({ ...rest, first: log.first, log: entriesFrom(log, log.first) });

@@ -45,7 +45,7 @@ test.each(SEEDS)(
     const [leader = -1, ...others] = leaders(simulation);
     expect({ leader: leader >= 0, others }).toEqual({ leader: true, others: [] });
 
-    // Checks the guided intro's step `agree`: a payment is visible to the other client.
+    // Before the partition, one client's payment must be visible to the other client, as the guided intro shows.
     const first = simulation.clone();
     expect(pay(first, 'asha', 100)).toMatchObject({ outcome: 'ok', data: 500 });
     expect(check(first, 'ravi')).toMatchObject({ outcome: 'ok', seen: { data: 500 } });
@@ -56,7 +56,8 @@ test.each(SEEDS)(
     simulation.runUntil(NOTICED_AT);
     expect(leaders(simulation).filter((slot) => SOUTH.includes(slot))).toEqual([]);
 
-    // Checks the guided intro's step `refused`: a payment fails, as its replica reaches only 2 of 5.
+    // Reproduces the `refused` step of the guided intro: a payment fails because its replica can reach only 2 of the 5
+    // replicas.
     simulation.runUntil(CUT_AT + 2000 * MS);
     const refused = pay(simulation, 'asha', 400);
     expect(refused).toMatchObject({

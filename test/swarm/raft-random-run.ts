@@ -22,7 +22,10 @@ const KEYS = ['x', 'y'];
 
 type Roll = (below: number) => number;
 
-/** A ring of sites with random chords, so that one cut reroutes and several partition. */
+/**
+ * Picks random links for `sites`: a ring plus some random shortcuts. Cutting one link then only reroutes traffic, while
+ * cutting several can partition the network.
+ */
 function drawFibres(roll: Roll, sites: number): { a: number; b: number }[] {
   const fibres: { a: number; b: number }[] = [];
   for (let a = 0; a < sites; a++) {

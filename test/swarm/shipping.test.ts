@@ -17,7 +17,10 @@ import { RaftInvariants, observeRaft } from '../../src/engine/swarm/raft/invaria
 
 const PROVE = Boolean(process.env['PROVE']);
 const SEEDS = Array.from({ length: PROVE ? 1000 : 12 }, (_, at) => at + 1);
-/** Injected bugs and deliberately unsafe settings must cause a failure within these seeds. */
+/**
+ * The seeds for tests of injected bugs and deliberately unsafe settings. Each such test must find a failure with at
+ * least one of them.
+ */
 const FEW = SEEDS.slice(0, 12);
 const TIMEOUT = PROVE ? 900_000 : 60_000;
 const MS = 1000;
@@ -60,7 +63,7 @@ function report(name: string, totals: object): void {
   if (PROVE) console.log(`${name}, ${SEEDS.length} schedules: ${JSON.stringify(totals)}`);
 }
 
-describe('with takeovers', () => {
+describe('random Raft runs with log shipping and forced takeovers', () => {
   function drawn(seed: number): SwarmRun {
     const dice = new Dice(seed, 20);
     const run = withLearners(seed, dice, { transfers: dice.oneOf([0, 5 * S]) });
@@ -156,14 +159,14 @@ describe('with takeovers', () => {
     TIMEOUT,
   );
 
-  test('Raft’s safety invariants are not checked, although they are for leadership transfers', () => {
+  test('Raft’s safety invariants are not checked, whereas a run with only planned leadership transfers does check them', () => {
     expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
     const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
     expect(promises.map(({ name }) => name)).toContain('leader-completeness');
   });
 });
 
-describe('with transfers and no takeover', () => {
+describe('Raft with random leadership transfers and no forced takeover', () => {
   function check(seed: number, tamper?: Tamper) {
     const dice = new Dice(seed, 21);
     const profile = { transfers: dice.oneOf([S / 4, S, 3 * S]), stops: null };
@@ -186,7 +189,7 @@ describe('with transfers and no takeover', () => {
   }
 
   test(
-    'every property of Raft holds @prove',
+    'every Raft invariant holds in random runs with leadership transfers @prove',
     () => {
       let handovers = 0;
       for (const seed of SEEDS) {
@@ -201,7 +204,7 @@ describe('with transfers and no takeover', () => {
   );
 
   test(
-    'the election safety check detects a transfer target that becomes leader without an election',
+    'the election safety check catches an injected bug in which a leadership transfer’s target leads without an election',
     () => {
       const usurps: Tamper = (input) =>
         input.kind === 'transfer'
@@ -213,7 +216,7 @@ describe('with transfers and no takeover', () => {
   );
 });
 
-describe('with local reads, judged by the history alone', () => {
+describe('Raft reads served from a replica’s local state, checked from the client history alone', () => {
   /** Draws a run with local reads, clock offsets but no drift, and clients that move between replicas. */
   function drawn(seed: number, settings: object): SwarmRun {
     const dice = new Dice(seed, 22);
@@ -236,7 +239,10 @@ describe('with local reads, judged by the history alone', () => {
   const acknowledged = ({ history }: Simulation) =>
     history.filter(({ outcome }) => outcome === 'ok');
 
-  /** Counts the reads that are staler than `bound` or than the age that they report. */
+  /**
+   * Counts the reads that returned data older than allowed. The limit is `bound`, or the staleness that the reply
+   * itself reports (`age`) if that is smaller.
+   */
   function tooOld(simulation: Simulation, bound: number): number {
     const all = acknowledged(simulation);
     const payments = all.filter(({ op }) => op.f === 'update');

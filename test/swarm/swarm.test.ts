@@ -33,7 +33,10 @@ const ON_BLOCKS = (['bft', 'longest-chain'] as const).map((mode) => ({
   ...DEFAULT_PROFILE,
   modes: [mode],
 }));
-/** Maximum seeds to try per bug. Without PROVE, only the QUICK bugs are searched for. */
+/**
+ * The maximum number of seeds to try for each injected bug. Unless the `PROVE` environment variable is set, only the
+ * bugs listed in `QUICK` are searched for.
+ */
 const MAX_SEEDS = PROVE ? 1000 : 10;
 const QUICK = [
   'read-without-read-index',
@@ -115,7 +118,8 @@ test('generated runs are valid and together cover every property @prove', () => 
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // Random runs never set `age` (reads report their staleness), so set it here to cover its property.
+  // Random runs never enable Dynamo's `age` option, which makes reads report their staleness. Add a run with it, so
+  // that the property that checks those reports is covered too.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],
@@ -132,7 +136,8 @@ test('generated runs are valid and together cover every property @prove', () => 
 });
 
 test('the fresh-reads property applies only when read and write quorums overlap across all regions', () => {
-  // With strict quorums, correct clocks and no retries, only the consistency levels matter.
+  // `applies` says whether the property is checked for a given consistency level. It uses strict quorums, correct
+  // clocks and no retries, so that nothing else can rule the property out.
   const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
     const { scenario } = drawRun(1, {
       ...DEFAULT_PROFILE,

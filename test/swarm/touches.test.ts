@@ -12,11 +12,12 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const SEEDS = process.env['PROVE'] ? 2000 : 6;
 const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 
-test(`${SEEDS} random runs with 200 single-message faults each violate no property @prove`, () => {
+test(`no property is violated in ${SEEDS} random runs, each with 200 faults that target a single message @prove`, () => {
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
-  // Fewer than 170 of the 200 faults may miss by targeting a message that is never sent.
+  // A fault has no effect if the message that it targets is never sent (`inVain`). More than 30 of the 200 faults must
+  // hit a message.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 
@@ -28,7 +29,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'without client retries, the bug %s is detected only with single-message faults @prove',
+  'without client retries, random runs detect the bug %s only if they also inject faults into individual messages @prove',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

@@ -58,7 +58,10 @@ function create(options: readonly string[]): Cluster {
   });
 }
 
-/** Builds a replica's version of key x from before a switch to Raft. `data` doubles as its timestamp. */
+/**
+ * Builds the version of key x that a replica held before a switch to Raft. `data` is used both as the value and as the
+ * timestamp.
+ */
 function versionOf(data: number, replica: ReplicaId): HeldVersion[] {
   return [{ key: 'x', value: { id: operationId(replica, data), data }, stamp: [data, replica] }];
 }

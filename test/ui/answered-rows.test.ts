@@ -25,7 +25,7 @@ function rowsOf(interventions: Intervention[]): [string, number, number][] {
   );
 }
 
-test('during a partition, the answered-requests table counts operations on the side where they were invoked', () => {
+test('during a partition, the table of answered requests counts a moving client’s request on the side where it was made', () => {
   expect(rowsOf([CUT, ...ROAMING])).toEqual([
     ['South', 0, 2],
     ['North', 2, 2],
@@ -53,7 +53,7 @@ test('without a partition, the answered-requests table counts operations at the 
   ]);
 });
 
-test('the answered-requests table counts a client without a local replica on the side of the replica that it queries', () => {
+test('a client with no replica at its own site is counted on the partition side of the replica that it sends requests to', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

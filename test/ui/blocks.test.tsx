@@ -36,7 +36,7 @@ it('the blockchain view shows each side of a partition as a separate fork from t
   }
 });
 
-it('after a heal, the losing fork is briefly shown as discarded and the winner’s balance is not stale @prove', () => {
+it('after a heal, the losing blockchain fork is briefly marked discarded, and only its client’s balance is marked stale @prove', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
@@ -104,7 +104,7 @@ it('the UI shows block heights, votes and undone payments, and the inspector sho
   });
 });
 
-it('a payment on a losing fork is shown as undone, and replaying under BFT clears it and the violations @prove', async () => {
+it('a payment on a losing blockchain fork is shown as undone; replayed under BFT, it is not undone and nothing is violated @prove', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const isAt = (seconds: number): void =>

@@ -18,7 +18,7 @@ async function openCard(): Promise<HTMLElement> {
 const verdictFor = (card: HTMLElement, term: string): string | undefined =>
   [...within(card).getByText(term).closest('div')!.querySelectorAll('dd')].at(-1)?.textContent;
 
-describe('the CAP explanation', () => {
+describe('the UI’s explanation of CAP and the modes', () => {
   it('labels each mode button with its name and then a short description', async () => {
     await renderApp({ free: true });
     const modes = within(get.group(/^Mode/)).getAllByRole('radio');
@@ -29,7 +29,7 @@ describe('the CAP explanation', () => {
     ]);
   });
 
-  it('opens from the mode selector and rates no CAP property before the first request', async () => {
+  it('opens from the mode selector, and gives no verdict on consistency or availability before the first request', async () => {
     await renderApp({ free: true });
     const card = await openCard();
     expect(verdictFor(card, 'Consistency')).toBe('This run: no answers yet.');
@@ -59,7 +59,7 @@ describe('the CAP explanation', () => {
   });
 });
 
-describe('changing the mode', () => {
+describe('switching the consistency mode', () => {
   const replayNoticeCount = (house: RenderedApp): number =>
     screen.queryAllByText(house.words.free.replaying, { ignore: '.caption *' }).length;
 
@@ -82,7 +82,7 @@ describe('changing the mode', () => {
   });
 });
 
-describe('“See why” on a client’s card', () => {
+describe('the “See why” button that explains a client’s result', () => {
   it('explains that a payment is pending if it was sent before the loss of the leader was detected', async () => {
     const house = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
     expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });

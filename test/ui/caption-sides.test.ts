@@ -71,7 +71,7 @@ const CITIES: readonly Place[] = [
   ['bengaluru', 77.59, 12.97],
 ];
 
-describe('naming the sides of a partition', () => {
+describe('how the caption names the sides of a partition', () => {
   test('names one or two isolated cities in the caption', () => {
     const five = ring(CITIES);
     expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).says).toBe(
@@ -127,7 +127,7 @@ test('the map labels a host without a replica “no replica” and omits it from
   expect(signs.slice(0, 3).map(({ label }) => label)).toEqual([
     'Mumbai 1: no replica',
     'Mumbai 2: ₹600, stale',
-    // This host has a replica, but the wallet was deleted.
+    // The host Mumbai 3 has a replica, but the wallet stored on it was deleted, so its label shows a dash.
     'Mumbai 3: —, stale',
   ]);
   const cities = {
@@ -183,7 +183,7 @@ test('the caption reports an isolated site that has no replica, even if all repl
   expect(pageOf(india, ['mumbai-delhi']).says).toContain('the long way round');
 });
 
-describe('majorities count only voters', () => {
+describe('whether a side of a partition has a majority depends only on its voting replicas', () => {
   const voters = (members: string[]): Scenario =>
     ring(CITIES, {
       services: {
@@ -223,7 +223,10 @@ describe('shading the map by partition side', () => {
     ['bkc', 72.8687, 19.066],
     ['thane', 72.97, 19.21],
   ];
-  /** Hosts sit in rack sites next to each city's site, which has no hosts itself. */
+  /**
+   * Gives each of three cities a second site nearby, named `<city>-rack`. The hosts will be placed in these rack sites,
+   * so the city's own site has none.
+   */
   const racks: Scenario = {
     ...ring(CITIES.slice(0, 3)),
     sites: CITIES.slice(0, 3).flatMap(([id, lon, lat]) => [

@@ -23,7 +23,7 @@ async function openComparison(house: RenderedApp): Promise<void> {
   click(house.words.bar.beside);
   await screen.findByRole('region', { name: says.title });
   house.settle();
-  // No bug was injected, so the bug banner's all-clear message must not appear.
+  // No deliberate bug was injected, so the banner that says that the protocol is correct again must not appear.
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
 
@@ -77,7 +77,7 @@ test('comparing during a partition shows which mode is available, linearizable a
   }
 });
 
-test('a compared run that is linearizable explains its lost writes @prove', async () => {
+test('if a run in the side-by-side view is linearizable but lost writes, the view says that no response reveals the loss @prove', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
   house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);

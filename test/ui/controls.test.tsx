@@ -107,7 +107,7 @@ it('the M key cycles through the case study’s strategy options @prove', async 
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
 
-it('the panel with the stored id `bill` reconciles payments with balances @prove', async () => {
+it('the Reconciliation panel (id `bill`) accounts for the difference between payments and balances @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   await user.click(get.radio(/^LWW/));
@@ -118,7 +118,8 @@ it('the panel with the stored id `bill` reconciles payments with balances @prove
   advance(house, 2);
   house.actions.openPanel('bill');
   await house.eventually(() => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
-  // The column must sum to its last row, whether the list is collapsed or expanded.
+  // The amounts in the reconciliation table must add up to the total in its last row, whether the list is collapsed or
+  // expanded.
   const addsUp = (): void => {
     const column = screen
       .getAllByRole('cell')
@@ -136,7 +137,7 @@ it('the panel with the stored id `bill` reconciles payments with balances @prove
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('the UPI case study reports the money created with and without its bug, instead of linearizability @prove', async () => {
+it('the UPI case study skips the linearizability check and shows money created: ₹0 normally, ₹300 with “Refund on timeout” @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -197,7 +198,7 @@ it('a case study offers its modes and a strategy in one row of controls, with N,
   }
 });
 
-it('a scenario that is not a case study still gets the mode selector and the ledger reconciliation @prove', async () => {
+it('a custom wallet scenario shows the mode selector and the reconciliation result, as the built-in case study does @prove', async () => {
   const {
     services,
     clients,
@@ -239,7 +240,7 @@ it('the network delay slider can be set to “No delay” @prove', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study offers its own payment amounts, and editing the cost per refusal updates the total @prove', async () => {
+it('a case study offers its own payment amounts, and editing the cost of one refused request updates the total cost @prove', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

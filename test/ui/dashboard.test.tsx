@@ -1,4 +1,7 @@
-/** Checks the dashboard against `simulate --json`, and its dashed lines against the other mode's run. */
+/**
+ * Checks that the dashboard's figures match the output of `simulate --json`, and that its dashed lines match the same
+ * run under the other consistency mode.
+ */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
@@ -88,7 +91,7 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'under %s, the metrics match simulate --json and the comparison lines match the run under %s @prove',
+    'in mode %s, its figures match `simulate --json`, and its comparison lines match the same run in mode %s @prove',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -121,7 +124,8 @@ describe.each([
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
-      // The charts on which to check the dashed lines, which show the other mode's run.
+      // The dashed lines in a chart show the same run in the other mode. In tunable mode they are checked only in the
+      // Availability chart.
       const charts =
         mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));
@@ -153,13 +157,13 @@ test('after a partition heals, the dashboard restarts its availability count @pr
   ]);
 });
 
-test('a low availability figure says that it counts the answered requests @prove', async () => {
+test('a low availability percentage is labelled as the share of requests answered, followed by “so unavailable” @prove', async () => {
   const interventions: Intervention[] = [{ kind: 'crash', at: ms(2000), host: 'vashi' }];
   await pausedAt(20_000, { mode: 'ap', interventions });
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
 });
 
-test('the availability status reflects a crash at once, while the percentage covers the whole run @prove', async () => {
+test('after a crash, the status text shows the outage at once, while the availability percentage still covers the whole run @prove', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',
     at: ms(20_000),
@@ -174,7 +178,7 @@ test('the availability status reflects a crash at once, while the percentage cov
   expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
 });
 
-test('under batched log shipping, the dashboard compares no other mode and notes that reads may be stale @prove', async () => {
+test('with batched log shipping, the dashboard shows “Local reads may be stale” instead of a comparison with another mode @prove', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();
@@ -184,7 +188,7 @@ test('under batched log shipping, the dashboard compares no other mode and notes
   expect(otherFigure('Consistency')).toBe('Local reads may be stale');
 });
 
-test('the latency row notes when writes no longer succeed @prove', async () => {
+test('the dashboard’s latency row says so when writes no longer succeed @prove', async () => {
   const settings = [
     ...TRAFFIC,
     { path: 'services.main.read', value: 1 },

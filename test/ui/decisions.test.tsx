@@ -37,7 +37,7 @@ async function open(system: string, panel: string) {
   return { house, actions, panel: await find.dialog(panel) };
 }
 
-it('switching off an operator decision in a scenario’s timeline recomputes the outcome @prove', async () => {
+it('disabling one of the operator’s scripted decisions in a case study reruns it and updates the outcome @prove', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
@@ -152,7 +152,7 @@ it('the strategy comparison grid is measured cell by cell, and can be stopped an
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('a strategy grid cell’s pass condition can refer to a metric that the cell does not display @prove', async () => {
+it('in the table that compares strategies, a cell’s target may depend on a metric that the table does not show @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

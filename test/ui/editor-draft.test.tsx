@@ -97,7 +97,7 @@ const withInvalidFields = (scenario: Scenario, what: 'number' | 'string'): strin
   });
 
 it.each(['number', 'string'] as const)(
-  'the editor renders and flags the fields when every %s is invalid @prove',
+  'the editor still renders, and marks the invalid fields, when every %s in the draft is invalid @prove',
   async (what) => {
     const house = await renderApp({ free: true });
     const plain: Scenario = { ...RICH, invariants: [] };

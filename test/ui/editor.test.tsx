@@ -193,7 +193,7 @@ it('a named cut can be added, renamed, given other links and given names for its
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('a duplicate name stays pending in its field and is applied once the name is free @prove', async () => {
+it('a name that is already taken stays in the input field unapplied, and is applied once the name becomes free @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -206,7 +206,7 @@ it('a duplicate name stays pending in its field and is applied once the name is 
   change(field(en.fields.loss), '2');
   expect(named()).toHaveValue('airoli');
   expect(run).toBeDisabled();
-  // Removing the link that had the name lets the rename apply.
+  // Remove the link that is already named "airoli". The pending rename of the other link to that name is then applied.
   act(() => editor.edit(null, (now) => removeEntity(now, 'fibre', 'airoli')));
   unfold(panel, 'Airoli');
   expect(named()).toHaveValue('airoli');

@@ -159,7 +159,7 @@ describe('injecting a fault', () => {
   });
 });
 
-describe('the reachability grid', () => {
+describe('the faults panel’s table of which host can reach which', () => {
   it('toggles blocks by cell, row and column, and supports arrow-key navigation @prove', async () => {
     const { house, panel } = await opened();
     click('Reachability', panel);

@@ -29,7 +29,10 @@ async function openUpi(): Promise<RenderedApp> {
 }
 
 const phone = (name = 'Meera') => get.region(new RegExp(`^${name}’s phone`));
-/** Without CSS, both the wide and the narrow variant are rendered. */
+/**
+ * Finds the region that lists a payment's calls between services. The test DOM has no CSS to hide either its wide or
+ * its narrow variant, so take the first match.
+ */
 const trail = (name = 'What the phone cannot see') => screen.getAllByRole('region', { name })[0]!;
 const calls = (): string[] =>
   within(trail())
@@ -74,7 +77,7 @@ it('a payment made during a partition shows as Pending and ends as paid @prove',
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('the payment view shows a credit whose reply was lost, and the money created by refunding on timeout @prove', async () => {
+it('if a credit’s reply is lost and the payer is refunded on timeout, the payment view shows the credit and the money created @prove', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -196,11 +199,12 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // No duplicate React key error, even though two partition sides share a landmass and fill pattern.
+  // React logged no error. Two sides of the partition have the same landmass and fill pattern here, which must not give
+  // them the same React key.
   expect(errors).not.toHaveBeenCalled();
 });
 
-it('the UI shows how much each city has contributed to a merged wallet @prove', async () => {
+it('the UI shows each city’s net change to a wallet that merges concurrent payments (a CRDT) @prove', async () => {
   const house = await open('paytm');
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);

@@ -70,7 +70,7 @@ it('opens the gallery by keyboard and loads the chosen case study @prove', async
   expect(await find.button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
 });
 
-it('a case study offers one demo at a time, each ending with a link to the next @prove', async () => {
+it('a case study offers one demo at a time, and each demo ends with a link to the next one @prove', async () => {
   const house = await opened('trains');
   for (const id of ['guess', 'say-how-old']) {
     await userEvent.click(await find.button(says.nextTry));
@@ -86,7 +86,7 @@ it('a case study offers one demo at a time, each ending with a link to the next 
   expect(house.state().panel).toBe('systems');
 });
 
-it('the trains case study’s “wait” demo counts unanswered reads @prove', async () => {
+it('in the trains case study, the demo with the id `wait` reports how many reads the minority side left unanswered @prove', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
@@ -108,7 +108,7 @@ it('the trains case study’s “wait” demo counts unanswered reads @prove', a
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
-it('common claims about a case study’s system are shown next to the run’s measurements @prove', async () => {
+it('a case study lists things often said about such systems next to what the run actually measured @prove', async () => {
   const panel = await soFar(await opened('trains'), /^So far nobody has read a board/);
   const row = within(panel)
     .getByText(/^“A partition is a machine that fails/)
@@ -119,7 +119,7 @@ it('common claims about a case study’s system are shown next to the run’s me
   expect(row).toHaveTextContent(/Partitioned so far: 0\sms\.$/);
 });
 
-it('undo reverts an intervention made after a demo before reverting the demo @prove', async () => {
+it('after a demo and then a user intervention, the first undo reverts the intervention and the second reverts the demo @prove', async () => {
   const house = await opened('trains');
   const { run } = await show(house, 'wait');
   house.actions.repairAll();
@@ -131,7 +131,7 @@ it('undo reverts an intervention made after a demo before reverting the demo @pr
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
-it('the trains case study’s “guess” demo stays available and counts stale reads @prove', async () => {
+it('in the trains case study, the demo with the id `guess` runs under AP, answers the request and counts stale reads @prove', async () => {
   const house = await opened('trains');
   const { slice, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
@@ -157,7 +157,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('the trains case study’s “control” demo serves reads while all writes fail @prove', async () => {
+it('in the trains case study, the demo with the id `control` shows reads succeeding while all writes fail @prove', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -196,7 +196,7 @@ it('a demo’s caption shows an outcome only after the reply has arrived @prove'
   });
 });
 
-it('the seats demo sells the same seats to three buyers @prove', async () => {
+it('in the seats demo, three buyers each succeed in buying the same 90 seats, and the caption reports the overselling @prove', async () => {
   const house = await opened('merging');
   await show(house, 'seats');
   const { phones } = house.state().slice;
@@ -221,7 +221,8 @@ it('the delivery view shows the position’s lag, its jump backwards, and no pos
     .exec((await closeUp()).textContent)!
     .map(Number);
   expect(caption()).toMatch(new RegExp(`jumped ${back}\\sm back`));
-  // Distance behind divided by speed (6.94 m/s) must match the displayed age, which is in whole seconds.
+  // The reported position is `behind` metres back, and the delivery rider moves at 6.94 m/s. That must match the
+  // position's displayed age, which is in whole seconds.
   expect(Math.abs(behind! / 6.94 - age!)).toBeLessThan(1.1);
   expect(phone()).toHaveTextContent(`${age} s old`);
   await show(house, 'refuse');

@@ -14,7 +14,10 @@ import { examinerHere } from '../lesson/examiner.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { simulated } from './runs.ts';
 
-/** Opens a glossary term's example. A demo is played to its end so that all its interventions occur. */
+/**
+ * Opens the example run of a glossary term. If the example is a scripted demo, plays it to the end, so that all its
+ * interventions are applied.
+ */
 function open(term: Term) {
   const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;
@@ -32,7 +35,7 @@ function open(term: Term) {
 
 function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>) {
   const at = (time: number): Simulation => simulated(state.run, secondsToMicros(time));
-  /** Simulates the lesson to the end of its step number `step + steps`. */
+  /** Simulates the lesson up to the end of the step that comes `steps` steps after the current one. */
   const later = (steps: number): Simulation => {
     const { run, until } = scenesOf(lesson!)[step + steps]!;
     return simulated(run, until);

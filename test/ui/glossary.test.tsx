@@ -77,7 +77,7 @@ describe('the glossary panel', () => {
   });
 
   it.each(['en', 'hi-Latn', 'hi'] as const)(
-    'has a what-to-watch hint in %s for exactly the entries with an example',
+    'in the language %s, an entry has a hint on what to watch if and only if it has an example',
     async (language) => {
       const { entries } = await loadGlossary(language);
       const without = GLOSSARY_TERMS.filter((term) => entries[term][2] === undefined);

@@ -77,7 +77,7 @@ it('injecting another protocol’s bug switches to that protocol’s mode @prove
   fireEvent.click(bugRadio(panel, OLDER_WINS));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
   await screen.findByRole('complementary', { name: says.frame });
-  // A Dynamo bug does not affect Raft.
+  // The injected bug is in Dynamo, so switching to CP (Raft) makes its warning banner disappear.
   act(() => house.actions.setMode('cp'));
   house.settleAfter(({ mode, rewinding }) => mode === 'cp' && !rewinding);
   expect(findBanner()).toBeNull();
@@ -117,7 +117,7 @@ it('the injected-bug banner reports and removes a bug in a compared run @prove',
   expect(store.getState().run.settings).toEqual([]);
 });
 
-it('the injected-bug banner removes a bug that is set in an opened scenario file @prove', async () => {
+it('the button on the injected-bug banner also removes a bug that came from an opened scenario file @prove', async () => {
   const house = await renderApp({ free: true });
   const mumbai = structuredClone(builtIn('mumbai')!);
   mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
@@ -176,7 +176,8 @@ it('the bug search opens a failing random run and pauses at its violation @prove
   const { playhead, run } = house.state();
   expect(playhead - begun).toBeGreaterThan(1_500_000);
   expect(playhead - begun).toBeLessThan(2_500_000);
-  // No client has seen this violation, so the inspector opens on the faulty replica.
+  // The violated property is internal to Raft, and no client has had a wrong reply. So the app opens the replica
+  // inspector on the replica at fault.
   const announcement = screen.getByText(new RegExp(`^Violated just now: “${promise}”`)).textContent;
   const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(
     announcement,

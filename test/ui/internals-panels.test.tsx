@@ -30,7 +30,7 @@ function crisis(house: RenderedApp): void {
   house.settle();
 }
 
-describe('the event log', () => {
+describe('the event log panel', () => {
   it('lists events newest first, each with a timestamp @prove', async () => {
     const house = await renderApp({ free: true });
     crisis(house);

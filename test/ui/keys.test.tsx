@@ -1,4 +1,7 @@
-/** A key press goes to the focused control only if it was focused by keyboard; otherwise it is a shortcut. */
+/**
+ * Tests keyboard shortcuts. A key press goes to the focused control only if the user focused that control with the
+ * keyboard. Otherwise it acts as a shortcut.
+ */
 import { fireEvent, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';

@@ -46,7 +46,7 @@ function openBench(house: RenderedApp) {
 
 const open = (title: string): void => void fireEvent.click(screen.getByText(title));
 
-it('every published figure has a complete, unique label in every language', async () => {
+it('every published result that the laboratory compares against has a complete, unique label in every language', async () => {
   for (const { id } of LANGUAGE_CHOICES) {
     const words = await loadLaboratory(id);
     expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((one) => one.id));
@@ -118,7 +118,8 @@ it('reads are always fresh when R + W > N and often stale when R = W = 1 @prove'
     const output: FromTrial[] = [];
     const experiment = { copies: 3, read, write, disks: 'disk' } as const;
     let looks = 0;
-    // One run is enough, so the fake clock throws to abort the rest.
+    // This test needs only the first run of the experiment. The fake clock passed below throws after that run, to abort
+    // the remaining ones.
     try {
       measureExperiment(
         { kind: 'measure', experiment },
@@ -129,7 +130,7 @@ it('reads are always fresh when R + W > N and often stale when R = W = 1 @prove'
         },
       );
     } catch {
-      // Expected: the fake clock aborted the batch.
+      // This error is expected: the fake clock throws in order to stop the experiment after its first run.
     }
     const [first] = output;
     const at = customExperiment(experiment).published.findIndex(({ row }) => row === 'fresh-0');

@@ -52,7 +52,7 @@ describe('the beginner’s sequence of lessons', () => {
   });
 });
 
-describe('a short lesson URL', () => {
+describe('opening a lesson step from a short URL such as #pending-4', () => {
   it.each(['pending-4', 'Pending-4'])('#%s opens that exercise unsolved', async (fragment) => {
     const { house, now } = await renderLessonApp({ fragment });
     expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });

@@ -4,7 +4,7 @@ import { builtInLesson } from '../../src/store/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, textsOf } from './user.ts';
 
-describe('a lesson figure', () => {
+describe('a diagram shown in a lesson step', () => {
   const reveal = async (id: string, step: number) => {
     const { start, skip, settle } = await renderLessonApp();
     await start(builtInLesson(id)!, step);

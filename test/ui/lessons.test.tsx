@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('that is unsolvable counts as complete once all settings have been tried @prove', async () => {
+  it('with no solution counts as complete once the learner has tried every combination of settings @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -188,7 +188,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('in the “beat the theorem” lesson shows which property each pair of replies loses @prove', async () => {
+  it('in the “beat the theorem” lesson, shows whether each choice of two replies gives up consistency or availability @prove', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) => click(name, get.group(who));
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('in the “beat the theorem” lesson replays the chosen replies in both executions @prove', async () => {
+  it('in the “beat the theorem” lesson, replays the learner’s chosen replies both with and without the first payment @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
@@ -232,7 +232,7 @@ describe('a lesson exercise', () => {
   });
 });
 
-describe('a lesson link', () => {
+describe('a link to a step of a lesson', () => {
   it('is saved in the URL and restores the same step after a reload @prove', async () => {
     const first = await renderLessonApp();
     await first.start(pending, 2, 20);
@@ -269,7 +269,7 @@ describe('a lesson link', () => {
     expect(house.state().lesson).toBeNull();
   });
 
-  it('whose caption contradicts its run shows a warning with the measured values', async () => {
+  it('shows a warning with the measured values if the lesson’s caption contradicts the result of its run', async () => {
     const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"40 ms"'));
     await renderLessonApp({ fragment: fragmentOf({ lesson, step: 1 }) });
     expect(said()).toMatch(

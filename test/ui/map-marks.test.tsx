@@ -78,7 +78,7 @@ async function show({ app }: ReturnType<typeof appAt>, language: State['language
   return shell;
 }
 
-describe('a replica that must refuse requests', () => {
+describe('on the map, a replica that must refuse requests', () => {
   test('is marked on the minority side under CP, and never under AP', () => {
     const cp = appAt('cp', { interventions: [CUT] });
     expect(lamps(cp)).toEqual(['refusing', 'refusing', 'running', 'running', 'running']);
@@ -119,7 +119,7 @@ describe('a replica that must refuse requests', () => {
   });
 
   test.each([{ openingStep: 'ask' }, { openingStep: 'refused', facts: null }, { betting: true }])(
-    'is not marked while the user has yet to answer a prediction question: %j',
+    'is not marked as refusing while that would give away the answer to a prediction question: %j',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
@@ -194,7 +194,7 @@ test('the map removes a host’s queue when the host crashes @prove', async () =
   expect(screen.queryByRole('img', { name: /^Queue at Worli/ })).toBeNull();
 });
 
-describe('an overload', () => {
+describe('an overloaded service', () => {
   const rush = (strategy: string, until: number) =>
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
   const room = () => screen.queryByRole('region', { name: 'Waiting room' });
@@ -224,7 +224,7 @@ describe('an overload', () => {
     expect(screen.queryByText(/\d refused$/)).toBeNull();
   });
 
-  test('with sharded stock shows the total over all shards and marks no shard as stale', async () => {
+  test('of sharded stock is shown on the map with the total over all shards, and no shard is marked as stale', async () => {
     await show(rush('split', 15e6));
     await screen.findByText(/^60( − 1[25]){4} = /);
     expect(screen.queryByText(/missing$/)).toBeNull();
@@ -242,7 +242,7 @@ test.each([
   ],
   [{}, undefined],
 ])(
-  'the map notes that it shows only one wallet when the run checks several: %j',
+  'with run options %j, the map says that it shows only one wallet exactly when the run has several',
   async (run, note) => {
     await show(appAt('cp', run, 0));
     expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);

@@ -54,7 +54,10 @@ const frame = (): Promise<void> =>
     await new Promise((done) => requestAnimationFrame(done));
   });
 
-/** Returns true if a wheel event may scroll the page. Uses MouseEvent: the test DOM's WheelEvent lacks fields. */
+/**
+ * Dispatches a wheel event and returns true if the map left it to scroll the page. It is built as a `MouseEvent`,
+ * because the test DOM's `WheelEvent` lacks some fields.
+ */
 const wheel = async (
   { x, y }: Point,
   { ctrlKey = false, ...turned }: { ctrlKey?: boolean; deltaX?: number; deltaY?: number },
@@ -213,7 +216,7 @@ test('a touch whose pointerup was missed does not turn later touches into a pinc
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('Shift-drag or middle-drag pans a zoomed map, but Shift-drag cuts an unzoomed one @prove', async () => {
+test('Shift-drag or middle-drag pans a zoomed map, but on an unzoomed map Shift-drag cuts links @prove', async () => {
   const onStrokeStart = vi.fn();
   const { unmount } = render(
     <ControlledMap from={zoomedView(WHOLE, { x: 0.5, y: 0.5 }, 3)} onStrokeStart={onStrokeStart} />,
@@ -244,7 +247,7 @@ test('the “Whole map” button resets the zoom', () => {
   expect(whole()).toBeNull();
 });
 
-test('without a view callback, the wheel neither zooms the map nor scrolls the page', async () => {
+test('if the map has no handler for view changes, the mouse wheel neither zooms it nor scrolls the page', async () => {
   render(<MapStage model={MODEL} label="Map" initialSize={SIZE} wholeMap="Whole map" />);
   expect(await wheel({ x: 300, y: 300 }, { deltaY: -500 })).toBe(false);
   expect(whole()).toBeNull();

@@ -26,7 +26,7 @@ async function openNumbers(house: RenderedApp): Promise<HTMLElement> {
   return drawer;
 }
 
-describe('formal availability in the Metrics panel', () => {
+describe('total, sticky and majority availability in the Metrics panel', () => {
   it('a refusal on the minority side violates total and sticky but not majority availability @prove', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     expectMatchesEngine(house);
@@ -57,7 +57,7 @@ describe('formal availability in the Metrics panel', () => {
 });
 
 describe('freshness in the Metrics panel', () => {
-  it('counts recent fresh reads and the violations since the replicas converged @prove', async () => {
+  it('shows how many recent reads were fresh, and how many violations occurred since the replicas converged @prove', async () => {
     const interventions = [
       CUT,
       pay(ms(2600), 'asha', 400),
@@ -71,7 +71,7 @@ describe('freshness in the Metrics panel', () => {
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
     expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
-    // Client Asha's read after the partition heals shows that her payment was lost.
+    // The one violation is a read by client Asha after the partition healed, which shows that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
     click(/^2 of 3 reads/, dialog);
     const checks = get.dialog('The operations behind it');
@@ -100,7 +100,7 @@ const rowsOf = (dialog: HTMLElement): string[] =>
     .slice(1)
     .map((row) => row.textContent ?? '');
 
-describe('listing the operations behind a count', () => {
+describe('clicking a count in the Metrics panel to list the operations that it counts', () => {
   it('lists the operations of an availability count, and Back returns to the Metrics panel @prove', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     const drawer = await openNumbers(house);

@@ -124,7 +124,7 @@ describe('the guided intro', () => {
   });
 });
 
-describe('prediction questions in the guided intro', () => {
+describe('the guided intro’s questions that ask the user to predict an outcome', () => {
   it('are offered during playback and then compared with the run’s outcome @prove', async () => {
     const house = await renderApp({});
     const goOn = (to: OpeningStepId): void => {

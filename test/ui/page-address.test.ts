@@ -21,10 +21,13 @@ test.each([
   ['file:///home/meera/cap-local.html', 'file'],
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
-])('the page URL %s is shared unchanged, with the warning %s', async (url, reach) => {
-  expect(await findPageAddress(url)).toEqual({ url, reach });
-  expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);
-});
+])(
+  'the page URL %s is shared as it is, and the warning that others cannot reach it is %s',
+  async (url, reach) => {
+    expect(await findPageAddress(url)).toEqual({ url, reach });
+    expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);
+  },
+);
 
 test('a loopback URL is replaced by the server’s first network address', async () => {
   answer.mockResolvedValue(new Response('["http://192.0.2.7:81/","http://192.0.2.8:81/"]'));

@@ -73,7 +73,7 @@ describe('the page in free play', () => {
   });
 
   it('a long replay shows its progress and can be cancelled @prove', async () => {
-    // Makes the replay advance about one simulated second per frame.
+    // These fake clock speeds slow the replay down to about one simulated second per frame.
     const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
     act(() => {
@@ -273,18 +273,21 @@ it.each([true, false])(
 );
 
 describe('the guided intro’s closing screen', () => {
-  it.each(['en', 'hi-Latn', 'hi'] as const)('defines C, A and P: %s @prove', async (language) => {
-    const house = await renderApp({ language });
-    playThrough(house);
-    const card = within(await screen.findByRole('dialog'));
-    const texts = (role: string) => textsOf(card.getAllByRole(role));
-    expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
-    expect(texts('definition')).toEqual(house.words.opening.letters.map(({ gloss }) => gloss));
-    expect(texts('button')[0]).toBe(house.words.doors.free);
-    await vi.waitFor(() => expect(card.getAllByRole('button')[0]).toHaveFocus(), {
-      timeout: 60_000,
-    });
-  });
+  it.each(['en', 'hi-Latn', 'hi'] as const)(
+    'defines consistency, availability and partition tolerance in the language %s @prove',
+    async (language) => {
+      const house = await renderApp({ language });
+      playThrough(house);
+      const card = within(await screen.findByRole('dialog'));
+      const texts = (role: string) => textsOf(card.getAllByRole(role));
+      expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
+      expect(texts('definition')).toEqual(house.words.opening.letters.map(({ gloss }) => gloss));
+      expect(texts('button')[0]).toBe(house.words.doors.free);
+      await vi.waitFor(() => expect(card.getAllByRole('button')[0]).toHaveFocus(), {
+        timeout: 60_000,
+      });
+    },
+  );
 
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
@@ -333,7 +336,8 @@ describe('the guided intro’s closing screen', () => {
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(house.state().asked).not.toBe('doors');
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
-    // Step-by-step mode applies only to the guided intro; free play is animated again.
+    // Stepping through by key press sets `reducedMotion`, but only for the guided intro. After Skip, the app is
+    // animated again.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
     expect(house.state().reducedMotion).toBe(false);
@@ -359,7 +363,7 @@ it('in the guided intro, cutting the wrong link offers “Cut it for me”', asy
   expect(house.state().notice).toBeNull();
 });
 
-describe('the first screen', () => {
+describe('the first screen of the app', () => {
   it('offers three languages and a Skip button that ends the guided intro @prove', async () => {
     const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {

@@ -24,7 +24,7 @@ function walk(house: RenderedApp): readonly string[] {
     const before = house.state();
     press('PageDown');
     house.settle();
-    // Lets a payment in flight finish instead of skipping it.
+    // If the key press started a payment, let it finish, because the next press would skip it.
     if (before.openingStep === null && house.state().playing)
       house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
     house.settle();
@@ -35,7 +35,7 @@ function walk(house: RenderedApp): readonly string[] {
   return said;
 }
 
-describe('presenter view driven by a remote', () => {
+describe('presenter view, operated with a presentation remote’s keys', () => {
   it('advances from free play through every demo step and then through the guided intro @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
@@ -87,7 +87,7 @@ describe('presenter view driven by a remote', () => {
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
   });
 
-  it('accepts arrow keys unless a control was focused by keyboard @prove', async () => {
+  it('treats arrow keys as Next and Back, unless the user has focused a control by keyboard @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('ArrowRight');
@@ -132,7 +132,8 @@ it('presenter view continues from the guided intro through a case study’s demo
   walk(house);
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./);
-  // The first press after the intro only announces the next case study; the closing screen stays.
+  // The first PageDown after the guided intro only shows the name of the next case study. The intro stays on its last
+  // step until the second press.
   expect(house.state().openingStep).toBe('end');
   press('PageDown');
   house.untilScenario('trains');
@@ -203,7 +204,7 @@ it('presenter view advances with the Next button and exits on browser Back @prov
   expect(house.state().led).toBe(false);
 });
 
-it('for a view-only shared run, presenter view goes straight to the guided intro @prove', async () => {
+it('when a shared run is view-only, the first demo step in presenter view is the guided intro @prove', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);

@@ -42,7 +42,8 @@ function expectNoOverlap(picture: ProofDiagramModel): void {
       const { note } = picture.bars[i]!;
       const lines = bar.lines.map((line) => textWidth(line, letter, 400));
       if (note !== '') lines[lines.length - 1]! += 0.7 * letter + textWidth(note, letter);
-      // The text must fit its row. Only a very long word, which cannot wrap, could break this.
+      // The text must stay within the diagram's width. It wraps, so only a single very long word could make it
+      // overflow.
       expect(bar.textX + Math.max(...lines)).toBeLessThanOrEqual(right + 1);
       expect(bar.textX).toBeGreaterThanOrEqual(left);
       expect(bar.textY[0]! - letter).toBeGreaterThanOrEqual(above - 1);
@@ -95,7 +96,8 @@ describe('the proof diagram of a run', () => {
         const ids = operations.map(({ id }) => id);
         expect(ids[0]).toBe(reader);
         expect(ids).toContain(missed);
-        // The cycle's 'after' arrow runs from the conflicting operation to the one that got the wrong result.
+        // The diagram's `after` arrow starts at the conflicting operation (`clash`) and points to the operation that
+        // got the wrong result (`misled`).
         const [one] = picture.arrows.filter(({ half }) => half === 'after');
         expect(picture.bars[one!.to]!.part).toBe('misled');
         expect(picture.bars[one!.from]!.part).toBe('clash');
@@ -130,7 +132,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
   return runHistories({ scenario, run, history })[0]!;
 }
 
-it('substituting the suggested valid reply makes the history linearizable @prove', () => {
+it('replacing a violation’s wrong reply with the reply that the proof suggests makes the history linearizable @prove', () => {
   let fine = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed });

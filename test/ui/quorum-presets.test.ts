@@ -29,7 +29,7 @@ test('no quorum preset is offered if the replication factor is set per region', 
   expect(presetsFor(tunableOf(runOf({ scenario: 'india' }), [])!)).toEqual([]);
 });
 
-describe.each([1, 2, 3, 4, 5])('with seed %i', (seed) => {
+describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (seed) => {
   function play(id: string, ...interventions: Intervention[]) {
     const simulation = simulated({ ...runWith(id), seed, interventions }, ms(8000));
     const { history } = simulation;

@@ -47,14 +47,14 @@ function pageAfter(...interventions: Intervention[]) {
   return { state, signs, status };
 }
 
-test('a city’s label shows its primary or, if it has none, its live follower with the most lag @prove', () => {
+test('a city’s map label says “primary” if the primary is there, and otherwise shows the worst lag of its live followers @prove', () => {
   const { status } = pageAfter(cut('delhi-3-link'), { kind: 'crash', at: 1, host: 'bengaluru-1' });
   expect(status('mumbai')).toEqual(['primary']);
   expect(status('delhi')).toEqual([expect.stringMatching(/^lag [34]\.\d s$/)]);
   expect(status('bengaluru')).toEqual([expect.stringMatching(/^lag 0\.\d s$/)]);
 });
 
-test('a small map keeps only the labels of the primary, the clients’ hosts and a crashed host', () => {
+test('on a small map, only the primary, the hosts that serve clients and a crashed host keep their labels', () => {
   const { signs } = pageAfter({ kind: 'crash', at: 1, host: 'goa' });
   expect(signs(false)).toHaveLength(8);
   expect(signs(true).map(({ host }) => host)).toEqual(['ahmedabad', 'goa', 'lucknow', 'mumbai']);

@@ -58,7 +58,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` caches per list. Later violations use a copy, so that the first one's cache survives.
+        // `witnessesOf` keeps a cache for each list of operations. Give the later violations a separate copy of the
+        // list, so that they do not disturb the cache for the first violation.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;

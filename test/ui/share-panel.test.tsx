@@ -82,7 +82,7 @@ it('the Share panel encodes every option in the link @prove', async () => {
   house.until((state) => state.playhead > playhead);
 });
 
-it('a locked link shows its title and blocks interventions until “Make my own copy” is clicked @prove', async () => {
+it('a read-only share link shows its title and blocks interventions until “Make my own copy” is clicked @prove', async () => {
   const house = await playing();
   const { fragment } = house.actions.link({ title: 'Only <b>look</b>', lock: 'play' });
   house.actions.openLink(fragment);

@@ -10,7 +10,7 @@ const mumbai = builtIn('mumbai')!;
 const called = (scenario: typeof india, cut: readonly string[]): string[] =>
   sidesOf(scenario, cut).map(({ name }) => sideName(en, scenario, [name]));
 
-describe('the sides of a partition', () => {
+describe('the sides of a partition, as labelled in the UI', () => {
   it('are named by city, with a host count for a city that is split', () => {
     expect(called(india, ['mumbai-1-link', 'mumbai-2-link']).toSorted()).toEqual([
       'Mumbai (1/3), Delhi and Bengaluru',
@@ -24,7 +24,8 @@ describe('the sides of a partition', () => {
     const cut = mumbai.cuts.find(({ id }) => id === 'western-suburbs')!;
     expect(called(mumbai, cut.fibres).toSorted()).toEqual(['North', 'South']);
     expect(called(mumbai, mumbai.cuts[0]!.fibres).toSorted()).toEqual(['North', 'South']);
-    // If a side is not outermost in any direction, it is named by its sites.
+    // A side that is not the northernmost, southernmost, easternmost or westernmost gets no compass name. It is named
+    // after its sites instead, here BKC.
     const odd = { ...cut, groups: [{ name: 'west', hosts: ['bkc'] }] };
     const around = mumbai.fibres.filter(({ a, b }) => [a, b].includes('bkc')).map(({ id }) => id);
     expect(called({ ...mumbai, cuts: [odd] }, around)).toContain('BKC');
@@ -37,7 +38,7 @@ describe('the sides of a partition', () => {
   });
 });
 
-it('the answered-requests table keeps its per-city rows during a partition', async () => {
+it('the table of answered requests still has one row per city during a partition', async () => {
   const house = await renderApp({ free: true });
   house.actions.openStage('india');
   house.until(({ scenario }) => scenario.name === 'india');

@@ -4,7 +4,10 @@ import { zoomDiagramWindow } from '../../src/ui/panels/space-time/zoom.ts';
 
 const LAST = 9_000_000;
 
-/** The state of a 1 s space-time diagram ending at `until`. `chosen` is the selected operation's start. */
+/**
+ * Builds the state of a space-time diagram that shows the second before `until`. `chosen` is the start time of the
+ * selected operation, or null if none is selected.
+ */
 function diagramState(until: number, end: number | null, chosen: number | null): DiagramStoreState {
   const selection = chosen && { kind: 'operation', operation: { invokedAt: chosen } };
   const stretches = [{ from: until - 1_000_000, to: until, width: 1_000_000 }];

@@ -57,7 +57,8 @@ describe('the space-time diagram', () => {
       'BKC to WorliReplication of Asha’s payment of ₹400',
       'Worli to BKCA reply about Asha’s payment of ₹400',
     ]);
-    // Selects the previous message in the chain, which links forward to the message it caused.
+    // Select the previous message in the causal chain (BKC to Worli). Its details must include a button for the reply
+    // that it caused (Worli to BKC).
     await press(panel, /^BKC to Worli \d/);
     expect(panel).toHaveTextContent(
       /AppendEntries: leader BKC \(term \d\) sends Worli log entry \d/,
@@ -188,7 +189,8 @@ describe('the space-time diagram', () => {
     expect(panel).toHaveTextContent(
       /Asha’s payment of ₹400 and Ravi’s payment of ₹300 cannot both be right\. \S+ had not heard of the first\./,
     );
-    // The conflict line is routed around the diagram, and the undelivered update is marked.
+    // The line that joins the two conflicting payments consists of horizontal and vertical segments only. The
+    // replication message that was not delivered is marked too.
     const fork = panel.querySelector('path.st-clash')!.getAttribute('d')!;
     expect(fork).toMatch(/^(M[\d.]+ [\d.]+H[\d.]+V[\d.]+){2}$/);
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();

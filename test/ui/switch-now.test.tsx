@@ -33,7 +33,7 @@ it('a mid-run mode switch takes effect from that time on, is announced, and can 
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
-  // The shortcut button next to the mode selector appears only during a partition.
+  // The "Switch mid-run" button (`NOW`) appears only during a partition, and there is none yet.
   expect(screen.queryByRole('button', { name: NOW })).toBeNull();
   await switchTo(house, 'AP');
   expect(switches(house)).toMatchObject([{ service: 'main', mode: 'ap' }]);

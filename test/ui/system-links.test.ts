@@ -11,10 +11,10 @@ const named = [
   ),
 ];
 
-it('the summary card and the interview answers refer only to built-in case studies', () => {
+it('the printable summary card and the answers to interview questions link only to case studies that exist', () => {
   expect(named.filter((id) => !builtIn.includes(id))).toEqual([]);
 });
 
-it('every case study is linked from the summary card or an interview answer', () => {
+it('every case study is mentioned on the CAP summary sheet or in the answer to an interview question', () => {
   expect(builtIn.filter((id) => !named.includes(id))).toEqual([]);
 });

@@ -21,7 +21,7 @@ test('collapsing idle time keeps interventions under 0.5 s apart distinct on a f
   for (const [i, place] of places.slice(1).entries()) {
     expect(place - places[i]!).toBeGreaterThan(3);
   }
-  // A linear time scale would not separate these interventions.
+  // For comparison: on a linear time scale, the first three interventions would be drawn at almost the same position.
   const { x } = evenScale(SPAN);
   expect(x(acts[2]!) - x(acts[0]!)).toBeLessThan(0.2);
 });
@@ -104,7 +104,7 @@ test('the branch comparison matches up equal payments made at different times in
   const [one] = paired([there(4), here(5)]);
   expect(one).toMatchObject({ fates: ['declined', 'ok'] });
   expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
-  // A payment is paired with the one nearest in time in the other branch; the extra one stays unpaired.
+  // `here(5)` is paired with `there(4)`, the payment nearest in time in the other branch. `there(1)` stays unpaired.
   expect(paired([there(1), there(4), here(5)])).toEqual([there(1), one]);
   expect(paired([there(4), here(5, 400)])).toHaveLength(2);
   expect(paired([there(4), here(5, 300, 0)])).toHaveLength(2);
@@ -122,7 +122,7 @@ test('the branch comparison distinguishes refused payments from acknowledged but
     succeeds: fared('failed', 'ok'),
     fails: fared('ok', 'failed'),
     vanishes: fared('ok', 'lost'),
-    // An unknown outcome may have taken effect, so it does not count as a failure.
+    // A payment with an unknown outcome may still have taken effect, so it is classified as `other`, not as `fails`.
     other: fared('ok', 'unknown'),
   };
   const sorts = sorted(Object.values(list));

@@ -21,7 +21,7 @@ const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.
 });
 const fileOf = ({ scenario }: SystemRecord): string => `./endings/${scenario.name}.ts`;
 
-it('every file of expected closing texts belongs to a case study', () => {
+it('every file in `endings/`, which lists the expected closing texts of demos, is named after a case study', () => {
   expect(BUILT_IN_SYSTEMS.map(fileOf)).toEqual(expect.arrayContaining(Object.keys(ENDINGS)));
 });
 
@@ -60,23 +60,24 @@ function whileLoading() {
   app.actions.setMode('ap');
   theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_000_000, 300_000);
   app.actions.openStage('edge');
-  // The store switches to the new scenario's mode (CP) before it shows that scenario.
+  // While the new scenario loads, the store already has its mode (CP) but still shows the previous scenario, `mumbai`.
+  // Stop at that point.
   theatre.until(({ mode }) => mode === 'cp');
   expect(theatre.state().scenario.name).toBe('mumbai');
   return theatre;
 }
 
-describe('while a system is still loading', () => {
+describe('while a case study’s scenario is still loading', () => {
   const edge = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'edge')!;
 
-  it('a seek still switches the map to the new scenario @prove', () => {
+  it('moving the playhead does not stop the map from switching to that system’s scenario @prove', () => {
     const theatre = whileLoading();
     theatre.app.actions.look(2_500_000);
     theatre.until(({ slice }) => slice.time === 2_500_000);
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
-  it('a demo waits for the scenario, then shows the demo’s service @prove', () => {
+  it('a demo waits until the case study’s scenario has loaded, then displays the service that the demo is about @prove', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
     show({ app: theatre.app, screen: createScreen() }, one);
@@ -84,7 +85,7 @@ describe('while a system is still loading', () => {
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
-  it('“Side by side” compares the new case study’s strategies, not the modes @prove', async () => {
+  it('pressing “Side by side” compares the strategies of the case study being loaded, not the consistency modes @prove', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();
@@ -104,10 +105,11 @@ it('the Paytm demo with background clients shows a wallet that two cities overdr
   expect(slice.belowZero!['delhi']).toContain(one.view!.key);
 });
 
-describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
-  // The time of a demo's last step, used to pick the shortest demo unless PROVE is set.
+  // Returns the time of a demo's last step. Demos are sorted by it, because only the shortest is tested unless the
+  // environment variable PROVE is set.
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
   it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(
@@ -131,7 +133,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
     },
   );
 
-  it('has a demo for every expected closing text', () => {
+  it('every demo id in this test’s table of expected endings is a demo of the case study', () => {
     const ids = (system.tries ?? []).map(({ id }) => id);
     expect(ids).toEqual(expect.arrayContaining(Object.keys(expected)));
   });

@@ -36,11 +36,11 @@ async function panelText(topology: Scenario, setting: Partial<Setting>, language
   };
 }
 
-describe('the quorum overlap text', () => {
+describe('the sentence that says how many replicas the read and write quorums share', () => {
   const shares = async (topology: Scenario, setting: Partial<Setting>) =>
     (await panelText(topology, setting)).sharing.replace(/^.*: /, '');
 
-  it('says “at least” only if the overlap can be larger', async () => {
+  it('says “at least” only if two quorums can share more replicas than the stated number', async () => {
     expect(await shares(five, {})).toBe('the quorums overlap in at least one.');
     expect(await shares(five, { write: 'ALL', read: 'ALL' })).toBe(
       'the quorums overlap in every replica.',
@@ -65,7 +65,7 @@ describe('the quorum overlap text', () => {
   });
 });
 
-describe('the text on availability during a partition', () => {
+describe('the quorum panel’s text on what each side of a partition can do', () => {
   it('says for each side whether it can write and read', async () => {
     expect((await panelText(five, { write: 1, read: 3 })).cuts[0]).toBe(
       'If South Mumbai is cut off: South (2 of 5) can write, but not read; North (3 of 5) can do both.',

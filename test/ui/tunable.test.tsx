@@ -79,7 +79,8 @@ describe('the quorum settings panel', () => {
     expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
     change(numberOf('Write quorum (W)'), '9');
     expect(settingsOf(house)['services.main.write']).toBe(1);
-    // The scenario updates only when the replay finishes.
+    // Changing a setting simulates the run again, and the store's `scenario` shows the change only when that has
+    // finished.
     house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
@@ -222,7 +223,7 @@ describe('a run with custom quorums', () => {
     expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
   });
 
-  it('drops its quorum settings under another mode and restores them under Tunable @prove', async () => {
+  it('drops its quorum settings on a switch to AP, and restores them on a switch back to the Tunable mode @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     change(numberOf('Write quorum (W)'), '4');

@@ -32,7 +32,7 @@ const openingRun: Run = runOf({
 });
 const opening = simulated(openingRun, ms(3000));
 
-describe('the explanation of the guided intro’s violation', () => {
+describe('the text that explains the double spend in the guided intro', () => {
   test('states the double spend and its cause without citing a message that was never sent', () => {
     const [said, ...more] = violationProofs(opening);
     expect(more).toEqual([]);
@@ -130,7 +130,8 @@ describe('the stated cause of a stale read', () => {
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
       'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
-    // If a predefined cut is among the cut links and explains the violation, only its links are named.
+    // This scenario does define named cuts. Two of the three cut links form one, and that cut alone explains the stale
+    // read, so the sentence names only those two links.
     expect(only({ interventions }, 3000)[1]).toBe(
       'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
@@ -161,7 +162,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('is the hint window if the replica was unreachable for too long', () => {
+  test('is the expiry of the hinted handoff window if the replica was unreachable for longer than that window', () => {
     const forgetful = [
       ...settings('services.main.dynamo.hintWindow', ms(500)),
       ...settings('services.main.dynamo.antiEntropyInterval', 0),
@@ -179,7 +180,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('contrasts two reads if the payment itself was never acknowledged', () => {
+  test('if the missed payment was never acknowledged, cites an earlier read that saw it instead', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),
@@ -226,7 +227,7 @@ test('explains a double spend and then a write lost to clock skew', () => {
   ]);
 });
 
-test('causes name the links, replicas and clients for background traffic too', () => {
+test('the stated cause of a violation names the links, replicas and clients even when they are background clients', () => {
   const crowd = (seed: number, until: number) =>
     violationProofs(
       simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed }), ms(until)),
@@ -245,8 +246,11 @@ test('causes name the links, replicas and clients for background traffic too', (
   }
 });
 
-/** Violations that no built-in run produces: scripted histories fed to the real checker and metrics. */
-describe('the explanation of a scripted violation', () => {
+/**
+ * These violations occur in no built-in run, so the tests write the histories by hand and feed them to the real checker
+ * and metrics.
+ */
+describe('the explanation of a violation in a hand-built history', () => {
   const said = (stage: MeasureHarness): [string, string] => {
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
     const { violations } = stage.measures();
@@ -298,7 +302,7 @@ describe('the explanation of a scripted violation', () => {
     ]);
   });
 
-  test('reports a race if there was no partition and no update had been sent', () => {
+  test('blames a race if a read misses a payment although there was no partition and no replication message had been sent', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.check(1);

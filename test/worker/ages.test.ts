@@ -7,7 +7,7 @@ import { takeSlice } from '../../src/worker/run/slice.ts';
 const looks = (at: number) =>
   ({ kind: 'invoke', at, client: 'kabir', act: { kind: 'check', key: 'expected' } }) as const;
 
-/** Client Kabir's state after reads at 15, 27 and 38 s. He is partitioned from 20 s on. */
+/** Returns the state of the client Kabir after each of his reads, at 15, 27 and 38 s. A partition starts at 20 s. */
 function phonesUnder(strategy: string) {
   const cut = { kind: 'cut' as const, at: 20 * SECOND, fibres: ['dadar-andheri'] };
   const run = runOf({

@@ -150,7 +150,8 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     tick(elapsedMs);
     frames++;
     while (late[0] && late[0].frame <= frames) mail.push(late.shift()!.deliver);
-    // Requests triggered by these replies wait for the next frame, as in the browser.
+    // Deliver the queued worker messages, at most `mailsPerFrame` of them. As in the browser, the app sends the
+    // requests that these replies trigger only in the next frame.
     for (let i = 0; i < mailsPerFrame && mail.length > 0; i++) mail.shift()?.();
   };
   const until = (done: (state: State) => boolean, screenMs = 60_000): number => {

@@ -53,7 +53,7 @@ describe('interventions in free play', () => {
     expect(harness.state().branches.length).toBe(2);
   });
 
-  test('a link created during a replay omits the previous run’s hash', () => {
+  test('a share link made while the run is being replayed in a new mode omits the outdated hash of the old run', () => {
     const harness = afterCrisis();
     harness.app.actions.play(false);
     const hash = () => linkOf(harness).prefixHash;
@@ -108,7 +108,7 @@ describe('interventions in free play', () => {
     expect(harness.state().run.interventions).toEqual([]);
   });
 
-  test('a client with a request in flight refuses a second request', () => {
+  test('a second payment by a client is refused while its first is still in flight', () => {
     const harness = freePlay();
     harness.app.actions.pay('asha', 50);
     harness.until((state) => state.slice.phones[0]?.last?.outcome === null);
@@ -191,7 +191,7 @@ describe('playback speed', () => {
   });
 });
 
-describe('links and reloads', () => {
+describe('restoring a run from a share link or after a page reload', () => {
   test('a shared link opens paused at the same time and skips the guided intro @prove', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
@@ -309,7 +309,7 @@ test('a cut’s position along a link is rounded to the nearest thousandth', () 
   expect(harness.state().slice.cuts).toEqual({ harbour: 333 });
 });
 
-describe('the engine worker', () => {
+describe('recovery from a failed simulation worker', () => {
   test('is replaced when it stops responding, and the new one replays to the same time', () => {
     const harness = afterCrisis();
     const { playhead } = harness.state();

@@ -22,7 +22,7 @@ const OPENING = 'opening';
 vi.mock('../../src/store/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
 vi.mock('../../src/store/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
-    // Starts a new history entry. Autosave calls this when the user opens another case study.
+    // Starts a new entry in the browser's history, as the real app does when the user opens another case study.
     turn: () => address.turn?.(),
     store: {
       getState: () => ({ ...page, openingStep: null }),
@@ -185,7 +185,7 @@ test('Back returns from a case study to the gallery and the previous run', async
   ]);
 });
 
-test('each panel opened over a comparison is one Back step, and the comparison closes last', async () => {
+test('with panels open over a side-by-side comparison, the browser’s Back closes one panel at a time, then the comparison', async () => {
   const { play, open } = await load();
   const { enterOverlay } = await import('../../src/ui/base/back.ts');
   const close = vi.fn<() => void>();
@@ -227,7 +227,7 @@ test('Back after a reload with a panel open does not rewind the run', async () =
   expect(location.hash).toBe('#2');
 });
 
-test('closing a panel does not interrupt a guided intro started from it', async () => {
+test('closing a panel does not interrupt the guided intro if the intro was started from that panel', async () => {
   const { play, open } = await load();
   play('1');
   const close = open();
@@ -251,7 +251,7 @@ test('a link followed while a panel is open is loaded, and Back returns to the p
   expect(page.shown).toBe('2');
 });
 
-test('a panel opened while the previous panel’s Back is still pending stays open', async () => {
+test('a panel stays open if it is opened before the history.back() that closes the previous panel has taken effect', async () => {
   const { play, open } = await load();
   play('1');
   open()();
@@ -276,7 +276,8 @@ test('with presenter view and a comparison both open, Back closes only the one o
   enterOverlay('beside', { close: close.beside });
   go(-1);
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
-  // Following a link must not close the comparison, because the link determines what is compared.
+  // When the user follows a share link, `close.beside` (which closes the comparison) must not be called again, because
+  // the link itself says which runs to compare.
   enterOverlay('beside', { close: close.beside });
   follow('link');
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);

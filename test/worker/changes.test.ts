@@ -24,7 +24,7 @@ const undoableState = ({ run, playhead }: State): unknown => [
   playhead,
 ];
 
-describe('undo and redo', () => {
+describe('undo and redo of interventions and of changes to mode, settings or seed', () => {
   test('revert and reapply interventions, mode, settings, seed and restarts in order @prove', () => {
     const harness = cutOff();
     const { actions } = harness.app;
@@ -75,7 +75,8 @@ describe('undo and redo', () => {
     actions.undo();
     harness.until((state) => state.mode === 'cp' && isShown(state));
     harness.frames(20);
-    // Excludes the abandoned branch from the comparison.
+    // Undo keeps the AP run as a saved branch, which the original link did not have. So compare a link without
+    // branches.
     expect(decodeLink(actions.link({ branches: false }).fragment)).toEqual(decodeLink(link));
     expect(harness.address.fragment).toBe(actions.link({}).fragment);
   });
@@ -95,7 +96,7 @@ describe('undo and redo', () => {
   });
 });
 
-describe('a slow replay', () => {
+describe('a replay that takes many frames to reach the playhead', () => {
   /** Makes the replay advance about one simulated second per frame. */
   const slow = { lookMs: 7, frameMs: 200 };
 
@@ -123,7 +124,7 @@ describe('a slow replay', () => {
     expect(harness.state().reached).toBeLessThan(before.playhead);
 
     actions.giveUp();
-    // The previous run is still in memory, so it needs no replay.
+    // Cancelling returns to the previous run, which is still in memory and so needs no replay.
     harness.until((state) => state.mode === 'cp' && isShown(state), 1000);
     const after = harness.state();
     expect(after.run).toBe(before.run);
@@ -137,7 +138,7 @@ describe('a slow replay', () => {
     );
   });
 
-  test('that is cancelled after a reload falls back to a fresh run', () => {
+  test('that restores the saved run after a page reload gives way to a new, empty run if the user cancels it', () => {
     const sender = cutOff();
     sender.app.actions.setSpeed(100);
     sender.app.actions.play(true);
@@ -156,7 +157,7 @@ describe('a slow replay', () => {
     expect(harness.state().slice.time).toBeGreaterThanOrEqual(playhead);
   });
 
-  test('to undo an old intervention keeps the worker responsive', () => {
+  test('keeps the worker responsive when the replay is caused by undoing an old intervention', () => {
     const harness = playedLong();
     const { actions } = harness.app;
     actions.undo();

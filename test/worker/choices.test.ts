@@ -80,7 +80,7 @@ it.each([
   },
 );
 
-it('a case study’s slider selects nothing if the run’s settings match none of its positions', () => {
+it('a case study’s slider shows no selected position if the run’s settings match none of its positions', () => {
   const record = recordOf('upi');
   const run = runOf(record, {
     'services.switch.checks.first': 7000,
@@ -91,7 +91,7 @@ it('a case study’s slider selects nothing if the run’s settings match none o
 });
 
 it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
-  'in %s each option can be chosen after any other, without changing the other controls @prove',
+  'in the case study %s, each option of a control can be chosen after any other, and the other controls do not change @prove',
   (_, record) => {
     for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
       const view = { service, key };
@@ -154,7 +154,7 @@ it.each([
   ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
 ])(
-  'a renamed copy of the scenario %s with the strategy %s inlined inherits that case study’s controls @prove',
+  'a renamed copy of the case study %s, with its strategy %s written into the scenario, still gets the same UI controls @prove',
   (name, strategy, expected) => {
     const original = recordOf(name).scenario;
     const written = writtenScenario(runOf(recordOf(name), { strategy }));

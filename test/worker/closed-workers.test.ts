@@ -44,7 +44,7 @@ test('a bug search reports a failure if its worker is killed, but not if it is s
   expect(alive()).toEqual([false, false, false]);
 });
 
-test('an experiment reports a failure only if its own worker is killed', async () => {
+test('a laboratory experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
   const { store, measure } = createLaboratory(openTrial);
   const now = () => ({ now: store.getState().now, broke: store.getState().broke });
   measure('levels');

@@ -162,7 +162,7 @@ describe('comparing three runs side by side', () => {
     expectMatchesStandalone(harness);
   });
 
-  test('shares the traffic level but keeps mode and quorum settings per run @prove', () => {
+  test('all compared runs share the background traffic level, but each keeps its own mode and quorum settings @prove', () => {
     const harness = compared(['ap']);
     const [comparedRun] = harness.app.comparedApps();
     harness.app.actions.refit('crowd.size', 12);
@@ -223,7 +223,8 @@ describe('an intervention that one compared run would refuse', () => {
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
-    // The compared run has no cut.
+    // Compare with an AP run that lacks the first intervention, a cut. Cutting the same links again therefore changes
+    // that run, but not the main one.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
     actions.look(3 * SECOND);
     rest(harness);
@@ -240,7 +241,7 @@ describe('an intervention that one compared run would refuse', () => {
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('is not lost if another intervention follows before the compared runs reply @prove', () => {
+  test('is still applied if a second intervention is made before the side-by-side runs’ workers have replied @prove', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -257,7 +258,7 @@ describe('an intervention that one compared run would refuse', () => {
       actions.compare([]);
       actions.compare(beside({ ...of(run, 'ap'), interventions: [] }));
       rest(harness);
-      // The main run already has this cut.
+      // The main run would refuse this cut, because it already has it. Only the compared run accepts it.
       actions.cut(ISLAND);
       harness.frame();
       second();

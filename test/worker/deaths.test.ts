@@ -28,7 +28,10 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 const death = fc.record({
-  /** `next`: frames to play before the intervention. `after`: frames from then until the worker dies. */
+  /**
+   * `next` is the number of animation frames to play before an intervention is made. `after` is the number of frames
+   * between that intervention and the worker's death.
+   */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),
@@ -75,7 +78,8 @@ test('the run’s state survives workers dying or hanging at random times @prove
 });
 
 test('recovering a long run reports replay progress and keeps the current time on screen', () => {
-  // Each clock read costs 1 ms, so the replay advances only a little per frame.
+  // With `lookMs: 1`, the fake wall clock advances 1 ms each time the worker reads it. The worker soon uses up its time
+  // budget, so the replay advances only a little per frame.
   const harness = freePlay({ lookMs: 1, mailsPerFrame: 4 });
   harness.app.actions.look(ms(30_000));
   harness.until((state) => state.slice.time === ms(30_000));
@@ -111,7 +115,7 @@ function deadly(simulation: Simulation, end: number, kill: () => void): Simulati
   });
 }
 
-describe('a dying worker', () => {
+describe('a simulation worker that dies', () => {
   /** Runs `begin`, makes every worker die at 12 s of simulated time, and asserts that the app gives up. */
   const expectGivenUp = (
     options: AppHarnessOptions,
@@ -139,11 +143,11 @@ describe('a dying worker', () => {
     expect(deaths).toBe(4);
   };
 
-  test('is given up on if it keeps dying at the same simulated time', () => {
+  test('is no longer restarted if it keeps dying at the same simulated time', () => {
     expectGivenUp({}, () => undefined);
   });
 
-  test('is given up on if it keeps dying shortly after a long replay @prove', () => {
+  test('is no longer restarted if it keeps dying shortly after a long replay @prove', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
     expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
   });

@@ -53,7 +53,7 @@ describe('the diagram builder', () => {
     },
   );
 
-  test('follows new interventions, branches and mode changes', () => {
+  test('keeps the diagram up to date after new interventions, new branches and mode changes', () => {
     const run = runWith('ap');
     const builder = new DiagramBuilder(
       { ...run, interventions: OPENING_INTERVENTIONS.slice(0, 3) },

@@ -33,23 +33,26 @@ function logged(run: Run, until: number): { log: RunLog; witness: Witness } {
   return { log, witness };
 }
 
-describe.each(['cp', 'ap', 'tunable'] as const)('the run log under %s', (mode) => {
-  const run = { ...runWith(mode), scenario: 'mumbai-island-cut', interventions: [] };
+describe.each(['cp', 'ap', 'tunable'] as const)(
+  'the message log behind the space-time diagram, in %s mode',
+  (mode) => {
+    const run = { ...runWith(mode), scenario: 'mumbai-island-cut', interventions: [] };
 
-  test('links each message to the received message that caused it @prove', () => {
-    const { log, witness } = logged(run, 13_000_000);
-    let [led, begun] = [0, 0];
-    for (const { flight, after } of log.passages) {
-      expect([flight.id, after]).toEqual([flight.id, witness.after.get(flight.id) ?? null]);
-      if (after === null) {
-        begun++;
-        expect(flight.depth).toBe(0);
-      } else {
-        led++;
-        expect(log.passage(after)?.flight.depth).toBe(flight.depth - 1);
+    test('links each message to the received message that caused it @prove', () => {
+      const { log, witness } = logged(run, 13_000_000);
+      let [led, begun] = [0, 0];
+      for (const { flight, after } of log.passages) {
+        expect([flight.id, after]).toEqual([flight.id, witness.after.get(flight.id) ?? null]);
+        if (after === null) {
+          begun++;
+          expect(flight.depth).toBe(0);
+        } else {
+          led++;
+          expect(log.passage(after)?.flight.depth).toBe(flight.depth - 1);
+        }
       }
-    }
-    expect(led).toBeGreaterThan(1000);
-    expect(begun).toBeGreaterThan(1000);
-  });
-});
+      expect(led).toBeGreaterThan(1000);
+      expect(begun).toBeGreaterThan(1000);
+    });
+  },
+);

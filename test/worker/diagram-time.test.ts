@@ -10,7 +10,7 @@ const PAYMENTS = [
   [60_000, 60_150],
 ] as const;
 
-describe('the diagram’s time segments', () => {
+describe('the segments of the space-time diagram’s time axis', () => {
   test('show two payments a minute apart at the same scale, compressing the gap', () => {
     expect(stretchesOf(PAYMENTS, 70_000, SPAN, 0)).toEqual([
       { from: 0, to: 500, width: QUIET },
@@ -28,7 +28,7 @@ describe('the diagram’s time segments', () => {
     expect(stretchesOf([], 60_150, SPAN, 1000)).toEqual([]);
   });
 
-  test('truncate a busy period to exactly the remaining width', () => {
+  test('keep only the end of a busy period that is longer than the available width', () => {
     for (let lasts = SPAN + 1; lasts < 2 * SPAN; lasts++) {
       expect(stretchesOf([[0, lasts]], lasts, SPAN, 0)).toEqual([
         { from: lasts - SPAN, to: lasts, width: SPAN },

@@ -41,7 +41,10 @@ const linesOf = (operations: ReturnType<typeof differingOperations>): string[] =
     })
     .toSorted();
 
-/** A random request. The two histories get different requests, so their operation ids do not align. */
+/**
+ * A random request. The two compared histories are generated separately, so the same operation id can mean a different
+ * request in each.
+ */
 const asked = fc.record({
   client: fc.integer({ min: 0, max: 2 }),
   at: fc.integer({ min: 1, max: 6 }),
@@ -81,7 +84,7 @@ const historyArbitrary = fc
     return { operations, lost };
   });
 
-test('a diff lists exactly the operations whose outcomes differ @prove', () => {
+test('comparing two histories lists exactly the operations whose outcomes differ @prove', () => {
   fc.assert(
     fc.property(historyArbitrary, historyArbitrary, (here, there) => {
       expect(linesOf(differingOperations(here, there))).toEqual(bruteForce(here, there));

@@ -123,7 +123,7 @@ describe('opening a file', () => {
   });
 });
 
-describe('a link from another engine revision', () => {
+describe('opening a share link made with another revision of the simulation engine', () => {
   const interventions = [
     { kind: 'cut', at: ms(1600), fibres: ISLAND } as const,
     pay(ms(2600), 'asha', 400),

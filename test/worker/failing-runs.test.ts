@@ -5,7 +5,10 @@ import { ISLAND, ms, runOf } from '../ui/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/** Wraps a simulation so that it throws at `end`, or 500 ms after a payment of ₹13. */
+/**
+ * Wraps a simulation so that it throws when run to time `end`. It also throws 500 ms after a payment of ₹13, which lets
+ * a test trigger the failure with an intervention.
+ */
 function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Simulation {
   let poison = poisonedAt;
   const own: Partial<Simulation> = {
@@ -71,7 +74,7 @@ describe('a run whose simulation throws', () => {
     },
   );
 
-  test('after an intervention is rolled back to before that intervention', () => {
+  test('is rolled back to its state before the intervention that caused the error', () => {
     const harness = cutOff(engineThatBreaks(Infinity));
     const { run } = harness.state();
     harness.app.actions.pay('ravi', 13);
@@ -80,7 +83,7 @@ describe('a run whose simulation throws', () => {
     expect(harness.state().run).toEqual(run);
   });
 
-  test('when opened from a URL is replaced by a fresh run', () => {
+  test('is replaced by a fresh run if it was opened from a URL', () => {
     const sender = openAppHarness();
     sender.app.actions.openFile(JSON.stringify(broken));
     sender.until((state) => state.run.seed === BROKEN_SEED);
@@ -103,7 +106,7 @@ describe('a run whose simulation throws', () => {
   });
 });
 
-describe('a run that needs the lazy-loaded engine', () => {
+describe('a run that needs the lazy-loaded part of the simulation engine', () => {
   const down = (): Promise<never> => Promise.reject(new Error('the line is down'));
   const strange: Run = runOf({ settings: [{ path: 'crowd.size', value: 3 }] });
 

@@ -18,7 +18,8 @@ const FAULTS: readonly UntimedIntervention[] = [
   { kind: 'move', client: 'asha', host: 'vashi' },
 ];
 
-// The clock advances 1 s per read, so summaries are never throttled.
+// The fake wall clock advances by 1 s each time it is read, so the worker never holds back a run summary for being too
+// soon after the last.
 const hosted = () => hostOf(runWith('ap', [], 3), clockOf(1000));
 
 test.each(FAULTS)(
@@ -43,7 +44,7 @@ test.each(FAULTS)(
   },
 );
 
-test('the summary and frame report all kinds of fault at once', () => {
+test('with faults of all kinds active at once, the run summary and the animation frame report each of them', () => {
   const host = hosted();
   for (const [i, fault] of FAULTS.entries()) {
     const at = SECOND + i * 10_000;

@@ -8,7 +8,10 @@ import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, hostOf, clockOf } from './opening-run.ts';
 
-/** A `RunHost` that sends its event log. Its clock advances 250 ms per read, so nothing is throttled. */
+/**
+ * A `RunHost` that includes the event log in its frames. Its fake wall clock jumps 250 ms on every reading, so rate
+ * limiting never delays an update.
+ */
 function watched(run: Run, wallMs = clockOf(250)): RunHost {
   const host = hostOf(run, wallMs);
   host.watch(true);
@@ -83,7 +86,7 @@ test('a full event log keeps only the newest events and is still exact after see
   expect(feedAt(host, 30_000_000)).toEqual(late);
 });
 
-describe('event log and inspector updates', () => {
+describe('the worker’s updates for the event log and inspector panels', () => {
   test('are sent only while the panel is open and the data has changed', () => {
     const host = hostOf(runWith('cp'), clockOf(250));
     const closed = host.frame(2_000_000, Infinity);
@@ -152,7 +155,7 @@ test('unchanged log events are not sent again', () => {
   expect(next.changed.length).toBeLessThan(3);
 });
 
-describe('the inspector data', () => {
+describe('the data that the worker sends to the replica inspector', () => {
   test('matches each Raft replica’s state, and has only disk data for a crashed replica', () => {
     const interventions: Intervention[] = [
       ...OPENING_INTERVENTIONS.slice(0, 4),

@@ -37,7 +37,7 @@ test('a connected network is a single group with no availability label', () => {
   expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ statement: 'none' }]);
 });
 
-test('with fewer replicas than hosts, a side counts only the replicas of the displayed key', () => {
+test('if a key is stored on only some hosts, each side of a partition counts only the replicas of the displayed key', () => {
   const main = { ...mumbai.services['main']!, mode: 'tunable' as const, dynamo: { n: 3 } };
   const simulation = createSimulation({
     ...runOf({ scenario: { ...mumbai, services: { main } } }),
@@ -64,7 +64,7 @@ test('coordinator-only hosts do not count as replicas', () => {
   expect([kept.count, kept.most, copies.length]).toEqual([of, of, of]);
 });
 
-test('each side has a fixed fill pattern, and its availability depends on the mode', () => {
+test('each side of a partition keeps its fill pattern in every mode, while what it can serve depends on the mode', () => {
   const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
     sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.pattern, g.statement]);
   expect(statements('cp')).toEqual([
@@ -100,7 +100,8 @@ test('under AP, a side is labelled as answering on its own only if its consisten
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
   expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
-  // The north has one of the three replicas, so it can reach W = 2 only with a sloppy quorum.
+  // With N = 3, the northern side of the partition has only one of the key's replicas, so it can reach W = 2 only with
+  // a sloppy quorum.
   const three = { write: 'TWO', dynamo: { n: 3 } } as const;
   expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
@@ -143,7 +144,7 @@ test('under Raft, a side’s majority counts the current voters', () => {
   ]);
 });
 
-test('a 2|2|1 partition leaves no side with a majority', () => {
+test('splitting five replicas into groups of 2, 2 and 1 leaves no side with a majority', () => {
   const groups = groupsOf(mumbai, [...cut('island-city'), ...cut('navi-mumbai')], 'cp');
   expect(groups.map(({ copies }) => copies)).toEqual([1, 2, 2]);
   expect(new Set(groups.map(({ pattern }) => pattern)).size).toBe(3);
@@ -151,7 +152,7 @@ test('a 2|2|1 partition leaves no side with a majority', () => {
   expect(groups.map(({ name }) => name)).toContain('south');
 });
 
-test('hosts are in the same group exactly if uncut links connect their sites', () => {
+test('two hosts are on the same side of a partition if and only if uncut links connect their sites', () => {
   const ids = mumbai.fibres.map(({ id }) => id);
   fc.assert(
     fc.property(fc.subarray(ids), (fibres) => {
@@ -210,7 +211,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // With two Mumbai racks cut off, only some hosts on the large side have a quorum, so it gets no label.
+  // With two of Mumbai's three racks cut off, the third has no local quorum, but the other cities on its side do. So no
+  // single statement describes that side.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
@@ -290,7 +292,8 @@ test('a side’s predicted availability matches the simulated payments for every
             expect(here).not.toContain(false);
           } else if (statement !== 'none') expect(here).not.toContain(true);
         }
-        // If a side is marked 'can-decide', no other side may accept writes.
+        // 'can-decide' marks the only side of the partition that accepts writes. So at most one side has it, and no
+        // other side is then marked 'answers-alone'.
         const deciding = groups.filter(({ statement }) => statement === 'can-decide');
         const alone = groups.filter(({ statement }) => statement === 'answers-alone');
         expect(deciding.length).toBeLessThan(2);

@@ -53,7 +53,8 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // A read of nil after a write is stale for a plain register, although Jepsen's model allows it.
+    // The history reads nil after a write. Jepsen's register model allows that, but under the plain `register` model it
+    // is a stale read.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });
@@ -61,7 +62,7 @@ describe('checking a history file', () => {
     expect((await until(judge, atRest)).histories[0]?.fits).toEqual([]);
   });
 
-  test('counts all of 10,000 histories but keeps details only for the first ones of each verdict @prove', async () => {
+  test('counts the verdicts of all 10,000 histories, but keeps details only for the earliest histories with each verdict @prove', async () => {
     const harness = openCheckHarness(1);
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(`${line('good', 1).repeat(9_999)}${line('the last', 0)}`));

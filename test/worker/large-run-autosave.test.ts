@@ -41,10 +41,10 @@ function openTab(storage: Storage, tab: Storage) {
   };
 }
 
-/** A quota that fits the preferences but not the run. */
+/** if the storage shared by all tabs is full, a tab still keeps its own run, and the older run stored there is cleared */
 const FULL = 1_000;
 
-test('if shared storage is full, the tab keeps its run and the older shared run is cleared', () => {
+test('if storage shared by all tabs is full, the run is saved in the tab’s own storage and the older shared run is cleared', () => {
   const [shared, tab] = [storageOf(FULL), storageOf()];
   shared.setItem('cap-local-run', 'an older run');
   openTab(shared, tab).save(7, 5_000_000);
@@ -59,7 +59,7 @@ test('if per-tab storage is full, the run is restored from shared storage', () =
   expect(openTab(shared, tab).left()).toEqual({ seed: 7, playhead: 5_000_000 });
 });
 
-test('a second tab saving a short link does not delete the first tab’s saved run', () => {
+test('a tab whose run is small enough to save as a link does not delete a large run that another tab saved', () => {
   const shared = storageOf();
   openTab(shared, storageOf()).save(7, 5_000_000);
   const kept = shared.getItem('cap-local-run');
@@ -68,14 +68,15 @@ test('a second tab saving a short link does not delete the first tab’s saved r
   expect(shared.getItem('cap-local-run')).toBe(kept);
 });
 
-test('shared storage holds the run whose playhead changed most recently', () => {
+test('of two tabs’ runs, a newly opened tab restores the one whose playback position changed most recently', () => {
   const shared = storageOf();
   const [first, second] = [openTab(shared, storageOf()), openTab(shared, storageOf())];
   const anotherDay = () => openTab(shared, storageOf()).left();
   first.save(7, 5_000_000);
   second.save(8, 1_000_000);
   expect(anotherDay()).toEqual({ seed: 8, playhead: 1_000_000 });
-  // Saving an unchanged playhead does not overwrite the other tab's newer run.
+  // The first tab saves again at an unchanged playhead. That must not overwrite the run that the second tab saved more
+  // recently.
   first.save(7, 5_000_000);
   expect(anotherDay()).toEqual({ seed: 8, playhead: 1_000_000 });
   first.save(7, 6_000_000);

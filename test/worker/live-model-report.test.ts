@@ -68,7 +68,7 @@ test('the consistency report is recomputed only after new operations', async () 
 });
 
 test.each([1, 2])(
-  'the consistency report retries once if its worker cannot start, with %i failed starts',
+  'the live consistency report tries a second time, and no more, to start its worker (failed starts: %i)',
   async (missing) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

@@ -77,7 +77,7 @@ function opened() {
   return { ...line, hear, said };
 }
 
-describe('lazy-loading the full engine in the worker', () => {
+describe('the worker lazy-loading the full engine, which adds the protocols and features beyond plain Raft', () => {
   test('is not needed for a built-in Raft run', () => {
     const { hear, said, fetches } = opened();
     hear(load(1, plain));
@@ -86,7 +86,7 @@ describe('lazy-loading the full engine in the worker', () => {
     expect(fetches()).toBe(0);
   });
 
-  test('starts as a prefetch on the first cut and is retried on the next cut if it fails', async () => {
+  test('starts in the background at the first link cut, and is retried at the next cut if it failed', async () => {
     const { hear, said, settle, fetches } = opened();
 
     hear(load(1, plain));
@@ -119,13 +119,13 @@ describe('lazy-loading the full engine in the worker', () => {
     expect(said()).toEqual(['intervened 1', 'frame 1']);
   });
 
-  describe('is triggered when a run on the Raft-only engine receives a mode switch', () => {
+  describe('is triggered by a mode switch in a run that so far needed only Raft', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, question: 1, time: at };
     const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
-    test('through interventions copied from a compared run', async () => {
+    test('through interventions that it copies from a run in the side-by-side view', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });
@@ -134,7 +134,7 @@ describe('lazy-loading the full engine in the worker', () => {
       expect(said()).toEqual(['loaded 1', 'fetching 1', 'intervened 1', 'frame 1']);
     });
 
-    test('through the redo stack', async () => {
+    test('when the mode switch is waiting on the loaded run’s redo stack', async () => {
       const { hear, said, settle } = opened();
       hear({ type: 'load', runId: 1, checkpoint: withRedo });
       await settle('comes');
@@ -143,7 +143,7 @@ describe('lazy-loading the full engine in the worker', () => {
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'intervened 1', 'frame 1']);
     });
 
-    test('in a checkpoint that extends a run already loaded in the worker', async () => {
+    test('when the switch arrives in a checkpoint that continues a run which the worker has already loaded', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
@@ -152,7 +152,7 @@ describe('lazy-loading the full engine in the worker', () => {
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('in the redo stack of a checkpoint that extends a run already loaded in the worker', async () => {
+    test('that is in the redo stack of a checkpoint, when that checkpoint continues a run the worker has already loaded', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });
@@ -204,7 +204,7 @@ describe('lazy-loading the full engine in the worker', () => {
   });
 });
 
-describe('the engine client while the worker is fetching', () => {
+describe('the engine client while its worker is still downloading the full engine', () => {
   const NOTHING = (): void => undefined;
 
   function client() {
@@ -226,7 +226,7 @@ describe('the engine client while the worker is fetching', () => {
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('waits for the longer startup timeout, even if the fetch is for an abandoned run', async () => {
+  test('allows the worker the longer startup timeout, even if it is fetching code for a run that has since been replaced', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));
@@ -237,7 +237,7 @@ describe('the engine client while the worker is fetching', () => {
     expect(page.asking).toBe(false);
   });
 
-  test('replaces the worker once the startup timeout has passed', () => {
+  test('replaces the worker if its download is still unfinished when the startup timeout expires', () => {
     const { page, lines } = client();
     page.load(checkpointAt(strange));
     page.watch(14_000);
@@ -245,7 +245,7 @@ describe('the engine client while the worker is fetching', () => {
     expect(lines()).toBe(2);
   });
 
-  test('reports a failed fetch as notFetched', async () => {
+  test('reports the failure `notFetched` if the worker cannot download the engine code that the run needs', async () => {
     const { page, failures, settle } = client();
     page.load(checkpointAt(strange));
     await settle('fails');

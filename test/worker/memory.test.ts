@@ -19,7 +19,7 @@ const RUN = runOf({
 
 const sliceAt = (time: number, run = RUN) => takeSlice(simulated(run, time), run);
 
-test('received operation records share equal sub-objects without changing their values', () => {
+test('operation records received from the worker keep their values, and share one copy of each repeated sub-object', () => {
   const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
   receiver.unpack(structuredClone(sender.pack(sliceAt(ms(3000)), RUN)));
   const slice = sliceAt(ms(4000));
@@ -55,7 +55,7 @@ test('after re-simulating the same run, only new operation records are sent to t
 });
 
 test.runIf(process.env['PROVE'])(
-  'the played run shares its history records with the look-ahead simulation',
+  'the simulation on screen and the one that runs ahead of it share the same operation records in memory',
   () => {
     let now = 0;
     const host = hostOf(runOf({ mode: 'cp', settings: crowd(200) }), () => now);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAppHarness } from './app-harness.ts';
 
-test('stepping in presenter view ends at the run’s start or, going forward, once the replicas converge @prove', () => {
+test('in presenter view, stepping back stops at the run’s start, and stepping forward stops once the replicas converge @prove', () => {
   const harness = openAppHarness();
   const { app, state } = harness;
   const settle = (): void => harness.frames(40);
@@ -19,7 +19,8 @@ test('stepping in presenter view ends at the run’s start or, going forward, on
   harness.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
   app.actions.play(false);
   settle();
-  // The last stop is the client's reply, when replicas still differ. Stepping past it ends in agreement.
+  // The last event to step to is the client's reply, and the replicas still differ then. One more step forward goes to
+  // the time at which they all agree.
   expect(step(-1)).toBe(state().slice.phones[1]!.last!.finishedAt);
   expect(new Set(numbers()).size).toBe(2);
   expect(step(1)).toBe(null);

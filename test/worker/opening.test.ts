@@ -78,7 +78,7 @@ test('with reduced motion, every press of Next advances the guided intro, howeve
   expect(presses).toBeGreaterThan(5);
 });
 
-describe('the guided intro on its fixed seed', () => {
+describe('the guided intro, played with its fixed random seed', () => {
   test('behaves as each step’s caption says @prove', () => {
     const harness = openAppHarness();
     const { actions } = harness.app;
@@ -177,7 +177,7 @@ describe('the guided intro on its fixed seed', () => {
       lost: { client: 'asha', amount: 400 },
     });
     expect(harness.state().slice.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
-    // The clients keep their old balances until they read again.
+    // Each client still displays the balance that it last saw, because it has not read since the replicas converged.
     expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
 
     screen += harness.until(asks('next'));
@@ -242,10 +242,10 @@ describe('user input during the guided intro', () => {
     }
   });
 
-  test('a cut other than the suggested one is accepted if it leaves the client Asha on the minority side', () => {
+  test('accepts a cut of other links than the suggested ones, if it leaves the client Asha in the minority partition', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
-    // Separates the Nariman Point and Vashi sites from the rest.
+    // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.
     harness.app.actions.cut(['coast-road', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli']);
     harness.until(atStep('parted'));
     playThrough(harness, asks('rule'));
@@ -307,7 +307,8 @@ describe('user input during the guided intro', () => {
     app.store.setState({ led: true });
     const shown = () => {
       until(({ asked }) => asked !== null);
-      // Lets pending frames arrive; the guided intro does not advance meanwhile.
+      // Run more frames, so that the worker's pending updates arrive. The guided intro is waiting for a button press,
+      // so it stays on the same step.
       harness.frames(40);
       const { openingStep, asked, mode, playhead, slice } = state();
       const cuts = Object.keys(slice.cuts).length;
@@ -389,7 +390,8 @@ test(`the guided intro’s claims hold for ${SEEDS} seeds @prove`, () => {
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // `exact` counts seeds where the north has the leader and its payment succeeds: about 60 % expected.
+  // `exact` counts the seeds in which the leader is on the northern side of the partition and that side's payment
+  // succeeds. About 60 % are expected; the test requires only 30 %.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

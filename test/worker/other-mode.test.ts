@@ -45,7 +45,10 @@ function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
   expect(otherMode.metrics).toEqual(metricsAlone(other, otherMode.metrics.time, scenario.shown));
 }
 
-/** Asserts for 60 frames that the other mode's chart data matches a real run, then that it has caught up. */
+/**
+ * The dashboard also charts the run under a second `mode`. Asserts over 60 frames that this data matches a separate
+ * simulation in that mode, and then that it has reached the playhead.
+ */
 function expectToFollow(harness: AppHarness, mode: Mode): void {
   let checked: State | undefined;
   for (let i = 0; i < 60; i++) {
@@ -59,14 +62,14 @@ function expectToFollow(harness: AppHarness, mode: Mode): void {
   expectOwnRun(state);
 }
 
-describe('the chart line of the other mode', () => {
+describe('the chart line that shows the same run under another consistency mode', () => {
   test.each<[string, Mode, Mode]>([
     ['mumbai', 'cp', 'ap'],
     ['mumbai', 'ap', 'cp'],
     ['mumbai', 'tunable', 'cp'],
     ['india', 'cp', 'ap'],
   ])(
-    'on %s under %s shows %s, matching the charts after switching to that mode @prove',
+    'in scenario %s and mode %s, the line shows mode %s and matches the charts after switching to that mode @prove',
     (scenario, mode, other) => {
       const harness = open({
         run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
@@ -76,7 +79,8 @@ describe('the chart line of the other mode', () => {
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
       expect(metricsOf(harness.state().slice)).toEqual(drawn);
-      // After the mode switch, the previous mode's line must appear at once as the comparison line.
+      // After the user changes the mode, the metrics of the previous mode (`own`) must at once become the chart's
+      // comparison line.
       if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
     },
   );
@@ -87,19 +91,22 @@ describe('the chart line of the other mode', () => {
     ['within another page', {}, { embedded: true }],
     ['on one core', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
-  ])('appears within a second %s and keeps up with playback @prove', (_, link, options) => {
-    const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
-    app.actions.setSpeed(1);
-    app.actions.play(true);
-    until(({ otherMode }) => otherMode !== null, 600);
-    until(({ playhead, otherMode }) => {
-      expect(playhead - otherMode!.metrics.time).toBeLessThan(ms(1000));
-      return playhead > AT;
-    });
-    expectOwnRun(state());
-  });
+  ])(
+    'the dashboard’s line for the mode that is not selected appears within a second %s, and keeps up with playback @prove',
+    (_, link, options) => {
+      const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
+      app.actions.setSpeed(1);
+      app.actions.play(true);
+      until(({ otherMode }) => otherMode !== null, 600);
+      until(({ playhead, otherMode }) => {
+        expect(playhead - otherMode!.metrics.time).toBeLessThan(ms(1000));
+        return playhead > AT;
+      });
+      expectOwnRun(state());
+    },
+  );
 
-  test('appears in free play but not during the guided intro', () => {
+  test('the dashboard’s line for the mode that is not selected appears in free play, but not during the guided intro', () => {
     const harness = openAppHarness({ device: LAPTOP });
     harness.frames(40);
     expect(harness.state().otherMode).toBeNull();
@@ -125,7 +132,7 @@ describe('the chart line of the other mode', () => {
     expectToFollow(harness, mode);
   });
 
-  test('stays visible through an intervention, a switch to Tunable and a change of R @prove', () => {
+  test('stays visible through an intervention, a switch to Tunable mode and a change of the read quorum @prove', () => {
     const harness = open();
     harness.frames(40);
     const { actions, store } = harness.app;
@@ -142,7 +149,7 @@ describe('the chart line of the other mode', () => {
     }
   });
 
-  test('shows the opposite of the current mode before and after a mid-run switch @prove', () => {
+  test('shows whichever of CP and AP is not in effect, both before and after a mid-run mode switch @prove', () => {
     const interventions = [{ kind: 'switch', at: ms(3000), service: 'main', mode: 'ap' } as const];
     const harness = open({ run: { ...RUN, interventions } });
     expect(currentMode(harness.state())).toBe('ap');
@@ -170,7 +177,7 @@ describe('the chart line of the other mode', () => {
     expect(harness.state().notice?.key).not.toBe('workerReplaced');
   });
 
-  test('retries after its code fails to download', async () => {
+  test('the dashboard’s line for the mode that is not selected retries after its code fails to download', async () => {
     let isOnline = false;
     const loadFullEngine = () =>
       isOnline ? Promise.resolve(createSimulation) : Promise.reject(new Error('offline'));
@@ -185,7 +192,7 @@ describe('the chart line of the other mode', () => {
     expect(harness.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
   });
 
-  test('is computed under heavy traffic on two cores, but not on one @prove', () => {
+  test('is computed under heavy traffic if the device has two CPU cores, but not if it has only one @prove', () => {
     const link = { run: withClients(200), playhead: ms(1500) };
     expectToFollow(open(link), 'ap');
     const single = open(link, { device: { hardwareConcurrency: 1 } });
@@ -202,7 +209,7 @@ describe('the chart line of the other mode', () => {
     ['in the opening', ({ app }) => app.actions.startOpening()],
     ['on the page of upi', ({ app }) => app.actions.openStage('upi')],
     ['on the page of paytm', ({ app }) => app.actions.openStage('paytm')],
-  ])('is not drawn %s', (_, enter) => {
+  ])('is hidden in this situation: %s', (_, enter) => {
     const harness = open();
     harness.frames(40);
     enter(harness);
@@ -224,13 +231,13 @@ describe('the chart line of the other mode', () => {
     expectToFollow(again, 'ap');
   });
 
-  test('is on by default for preferences saved by an older version', () => {
+  test('the dashboard’s line for the mode that is not selected is on by default if an older version saved the preferences', () => {
     const saved = new Map([['cap-local', '{"language":"hi","openingSeen":true}']]);
     expect(open({}, { saved }).state()).toMatchObject({ language: 'hi', showOtherMode: true });
   });
 });
 
-describe('a replayed run', () => {
+describe('a run that has to be replayed from the start', () => {
   /** A worker that takes about 2 s to replay the run, on a device with prefetching off. */
   const SLOW = {
     lookMs: 0.2,
@@ -287,7 +294,7 @@ describe('a replayed run', () => {
     ['another seed', ({ app }) => app.actions.anotherSeed()],
     ['other traffic', ({ app }) => app.actions.refit('crowd.size', 4)],
   ])(
-    'keeps its timeline length when %s is chosen in the past, undone and redone @prove',
+    'keeps the timeline’s length when %s is chosen after seeking back, and after undoing and redoing that choice @prove',
     (_, change) => {
       const harness = open();
       harness.app.actions.look(ms(2000));
@@ -306,7 +313,7 @@ describe('a replayed run', () => {
     },
   );
 
-  test('gets its timeline length back when a restart is undone', () => {
+  test('undoing a restart restores the playhead and the length of the timeline', () => {
     const harness = open();
     harness.app.actions.look(ms(2000));
     harness.frames(40);

@@ -42,7 +42,7 @@ it('a cached run under another strategy continues as time advances, and restarts
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('a metric measured under another strategy keeps the run’s settings that do not conflict with it', () => {
+it('a metric that reruns the simulation under another strategy keeps the run’s settings, except conflicting ones', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];
@@ -62,7 +62,7 @@ it('a metric’s `last` option restricts it to recent operations, and its `times
 });
 
 it.each(whatif.grid!.columns)(
-  'a cell in column %s of the strategy comparison grid runs that scenario variant',
+  'in the grid of strategies by scenario variants, a cell in the column %s opens a run of that variant',
   (variant) => {
     const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
     expect(run.scenario).toBe('whatif');
@@ -74,7 +74,7 @@ it.each(whatif.grid!.columns)(
 );
 
 it.each([whatif, monsoon])(
-  'the idle interactive clients of $scenario.name do not change the trace hash',
+  'removing the clients that have no workload from $scenario.name does not change the run’s trace hash',
   (system) => {
     const clients = system.scenario.clients.filter(({ workload }) => workload);
     expect(clients.length).toBeLessThan(system.scenario.clients.length);

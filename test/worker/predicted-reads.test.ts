@@ -5,7 +5,10 @@ import type { OperationRecord, Run } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-/** Reads this close to the cut or heal are skipped, as they may span the change. */
+/**
+ * The test ignores reads within this time of the start or end of the partition, because such a read may overlap that
+ * moment.
+ */
 const PATIENCE = SECOND;
 const TURNS = [20, 40].map((at) => at * SECOND);
 
@@ -30,7 +33,8 @@ test.each(['cut-cp', 'cut-dark'])(
       simulation.runUntil(invokedAt);
       const predicted = simulation.looks('boards', op.key)[replica]!;
       if ((predicted !== null) !== (outcome === 'ok')) return true;
-      // Allows 200 ms, because a heartbeat may arrive while the read is in flight.
+      // The predicted and actual staleness of the read may differ by up to 200 ms, because a heartbeat can reach the
+      // replica while the read is in flight.
       return Math.abs((predicted?.age ?? 0) - (reply?.age ?? 0)) > 200_000;
     });
     expect(looks.length).toBeGreaterThan(300);

@@ -14,7 +14,10 @@ import type { AppHarnessOptions } from './app-harness.ts';
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/** Fake wall time per clock read. It makes the run slow enough to trigger prefetching of other modes. */
+/**
+ * The fake wall clock advances by this many ms each time it is read. That makes the run seem slow enough for the app to
+ * simulate the other modes in advance.
+ */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -24,7 +27,7 @@ const onBattery = (battery: { charging: boolean; level: number }): Device => ({
 });
 
 function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
-  /** The mode of each simulation created from time 0. */
+  /** Records the mode of each simulation that is started from time 0, in order of creation. */
   const begun: (Mode | undefined)[] = [];
   const harness = openAppHarness({
     fragment: fragmentOf({ run: RUN, playhead }),
@@ -79,7 +82,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('is painted before the link and workers are updated', () => {
+  test('appears on screen first when selected, before the URL is updated or the workers are given new runs', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -98,7 +101,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().slice).toBe(slice);
   });
 
-  test('appears instantly on repeated switches and within 64 ms on back-to-back switches @prove', () => {
+  test('appears at once when switched to after a pause, and within 64 ms when switches follow each other immediately @prove', () => {
     const { state, rest, choose, begun } = openAtRest();
     for (const mode of ['ap', 'cp', 'tunable', 'ap', 'tunable', 'cp', 'ap'] as const) {
       rest();
@@ -117,17 +120,20 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     ['looks back', ({ app }) => app.actions.look(ms(2000))],
     ['takes it back', ({ app }) => app.actions.undo()],
     ['takes another seed', ({ app }) => app.actions.anotherSeed()],
-  ])('matches an on-demand run if the user %s before it is painted', (_, act) => {
-    const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
-      const harness = openAtRest({ device });
-      harness.rest();
-      harness.choose('ap');
-      act(harness);
-      harness.rest(200);
-      return ownState(harness.state());
-    });
-    expect(prefetched).toEqual(waited);
-  });
+  ])(
+    'gives the same result as without prefetching if the user %s before the first frame is drawn',
+    (_, act) => {
+      const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
+        const harness = openAtRest({ device });
+        harness.rest();
+        harness.choose('ap');
+        act(harness);
+        harness.rest(200);
+        return ownState(harness.state());
+      });
+      expect(prefetched).toEqual(waited);
+    },
+  );
 
   test('is not shown if it was prefetched for a different time', () => {
     const { app, state, until, rest, choose } = openAtRest({ besideFrames: 5 });
@@ -151,7 +157,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     }
   });
 
-  test('updates an open event log', () => {
+  test('shows its own events in an open event log once the user switches to that mode', () => {
     const { app, state, rest } = openAtRest();
     app.actions.openPanel('feed');
     rest();
@@ -189,32 +195,38 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(begun).toEqual(MODES);
   });
 
-  test.each(['before', 'with'])('updates an inspector opened %s the mode change', (when) => {
-    const { app, state, rest } = openAtRest();
-    if (when === 'before') app.actions.openPanel('inspector');
-    rest();
-    app.actions.setMode('ap');
-    if (when === 'with') app.actions.openPanel('inspector');
-    rest();
-    expect(state().inside).toEqual(takeInspection(simulated({ ...RUN, mode: 'ap' }, AT)));
-  });
-
-  test.each(['before', 'with'])('shows the key that was focused %s the mode change', (when) => {
-    const sight = { service: 'main', key: 'family-1' };
-    const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
-      const { app, state, rest } = openAtRest({ device });
-      if (when === 'before') app.actions.lookAt(sight);
+  test.each(['before', 'with'])(
+    'updates the replica inspector when that is opened %s the mode change',
+    (when) => {
+      const { app, state, rest } = openAtRest();
+      if (when === 'before') app.actions.openPanel('inspector');
       rest();
       app.actions.setMode('ap');
-      if (when === 'with') app.actions.lookAt(sight);
+      if (when === 'with') app.actions.openPanel('inspector');
       rest();
-      return state().slice;
-    });
-    expect(prefetched).toEqual(waited);
-  });
+      expect(state().inside).toEqual(takeInspection(simulated({ ...RUN, mode: 'ap' }, AT)));
+    },
+  );
+
+  test.each(['before', 'with'])(
+    'displays the key that the user selected, when the selection was made %s the mode change',
+    (when) => {
+      const sight = { service: 'main', key: 'family-1' };
+      const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
+        const { app, state, rest } = openAtRest({ device });
+        if (when === 'before') app.actions.lookAt(sight);
+        rest();
+        app.actions.setMode('ap');
+        if (when === 'with') app.actions.lookAt(sight);
+        rest();
+        return state().slice;
+      });
+      expect(prefetched).toEqual(waited);
+    },
+  );
 
   test.each(['with the press', 'as it plays'])(
-    'that fails %s falls back to the previous mode',
+    'if its simulation fails %s, the app returns to the previous mode',
     (when) => {
       let fails = false;
       const failing = (simulation: Simulation): Simulation => {
@@ -231,7 +243,8 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       const { app, state, rest, until } = openAtRest({
         createSimulation: (run) => failing(createSimulation(run)),
       });
-      // With the inspector open, the mode change queries the worker immediately.
+      // Open the inspector panel so that the failure occurs as soon as the mode is chosen: with that panel open, a mode
+      // change queries the worker immediately.
       if (when === 'with the press') app.actions.openPanel('inspector');
       rest();
       fails = true;
@@ -256,7 +269,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test.each([0, 100])(
-    'is recomputed after an intervention in its past, when chosen %i frames later',
+    'is simulated again after an intervention at an earlier time, and is correct if selected %i frames later',
     (frames) => {
       const harness = openAtRest();
       const { state, rest, choose, begun } = harness;
@@ -269,7 +282,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     },
   );
 
-  test('reuses its worker after a seed change', () => {
+  test('keeps using the same worker after the random seed changes', () => {
     const { app, state, rest, choose, begun, workersOpened } = openAtRest();
     rest();
     app.actions.anotherSeed();
@@ -281,7 +294,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(begun).toEqual([...MODES, ...MODES]);
   });
 
-  test('that is not ready yet keeps the old run on screen and reports progress', () => {
+  test('when chosen before it is ready, keeps the old run on screen and reports progress', () => {
     const { app, state, until, begun, address } = openAtRest({ mailsPerFrame: 2 });
     until(() => begun.length === 2, 2000);
     const { slice } = state();
@@ -306,7 +319,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('is simulated on demand, without a notice, if its worker died earlier', () => {
+  test('is simulated afresh when it is chosen, with no warning to the user, if its background worker has died', () => {
     const { state, rest, choose, breakLine, workersLeft } = openAtRest();
     rest();
     breakLine();
@@ -317,7 +330,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('that fails is neither retried nor drawn', () => {
+  test('is not retried, and is not drawn in the charts, if its simulation throws', () => {
     let tries = 0;
     const { state, rest, workersLeft } = openAtRest({
       createSimulation: (run) => {
@@ -331,14 +344,14 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 });
 
-describe('limited prefetching', () => {
+describe('conditions that limit the prefetching of other modes', () => {
   test.each<[string, AppHarnessOptions]>([
     ['at 30 frames a second', { frameMs: 33 }],
     ['of a run that takes no time', { lookMs: 0.01 }],
     ['within another page', { embedded: true }],
     ['on one core', { device: { hardwareConcurrency: 1 } }],
   ])(
-    'in the case “%s”, only the mode needed for the charts’ comparison line is prefetched',
+    'prefetches only the one other mode that the charts draw for comparison (case: %s)',
     (_, options) => {
       const { rest, begun } = openAtRest(options);
       rest();
@@ -346,7 +359,7 @@ describe('limited prefetching', () => {
     },
   );
 
-  test('after switching to a third mode, reuses the previous mode’s run for the charts’ comparison line', () => {
+  test('after a switch from CP to Tunable, the existing CP run is reused for the charts’ comparison line', () => {
     const { state, rest, choose, begun } = openAtRest({ lookMs: 0.01 });
     rest();
     choose('tunable');
@@ -363,14 +376,14 @@ describe('limited prefetching', () => {
     [4, 500, 50_000, 1],
     [8, 500, 80_000, 0],
   ])(
-    'with %i cores, %i requests a second and %i operations, allows %i extra runs',
+    'with %i cores, %i requests a second and a history of %i operations, %i runs in other modes may be simulated ahead',
     (cores, rate, operations, runs) => {
       expect(new PowerBudget({ hardwareConcurrency: cores }).affords(operations, rate)).toBe(runs);
     },
   );
 });
 
-describe('prefetching', () => {
+describe('simulating the other modes in advance (prefetching)', () => {
   test.each<[string, AppHarnessOptions]>([
     ['where data is saved', { device: { ...LAPTOP, connection: { saveData: true } } }],
     ['on a low battery', { device: onBattery({ charging: false, level: 0.2 }) }],

@@ -27,7 +27,7 @@ test('reading a run’s event times incrementally gives the same result as readi
   }
 });
 
-test('the timeline can step by `decision` to each leader change and by `event` to each protocol event', () => {
+test('the timeline’s `decision` steps include every leader change, and its `event` steps include every protocol event', () => {
   const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
   simulation.runUntil(6_000_000);
   const { notes } = simulation;
@@ -40,12 +40,18 @@ test('the timeline can step by `decision` to each leader change and by `event` t
 
 interface Search {
   readonly found: RunQueryResult | undefined;
-  /** Total time simulated by the search. `longest` is the most simulated between two yields. */
+  /**
+   * `total` is how much time the search simulated in all. `longest` is the most that it simulated in one go, without
+   * yielding to other work.
+   */
   readonly total: number;
   readonly longest: number;
 }
 
-/** Searches for the next event of kind `by` after `from`, in a run already played up to `from + back`. */
+/**
+ * Searches for the first event of kind `by` after time `from`. The run is set up as if the user had played to `from +
+ * back` and then rewound to `from`.
+ */
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
@@ -88,14 +94,14 @@ test('a search for the next event finds a distant one while yielding regularly',
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('a search that finds no next event simulates its range only once @prove', () => {
+test('a search for the next event that finds none simulates the searched time range only once @prove', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('presenter view’s search for the next event ends exactly at its limit, even if replicas change then @prove', () => {
+test('in presenter view, the search for the next event stops exactly at its time limit, even while replicas are changing @prove', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };
@@ -104,7 +110,8 @@ test('presenter view’s search for the next event ends exactly at its limit, ev
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // More replicas change just after `end`, so a search that overshoots it would fail this test.
+  // Confirm that more replicas change just after `end`, so that a search which ran past `end` would find them and fail
+  // this test.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

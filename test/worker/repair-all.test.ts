@@ -116,7 +116,7 @@ test('“Repair all” with a single fault shows that fault’s specific repair 
   });
 });
 
-test('a link copied right after an intervention, undo or redo never has the previous run’s hash', () => {
+test('a share link copied right after an intervention, undo or redo carries the new run’s trace hash or none at all', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.link({});

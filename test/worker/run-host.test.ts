@@ -20,7 +20,10 @@ import {
   hashAt,
 } from './opening-run.ts';
 
-/** Wall time per clock read, large enough that the host's time budgets expire mid-work. */
+/**
+ * How far the fake wall clock advances each time it is read. It is large enough that the run host's time budgets expire
+ * in the middle of its work.
+ */
 const NERVOUS_MS = 0.7;
 
 describe('stepping a run frame by frame', () => {
@@ -64,7 +67,7 @@ describe('stepping a run frame by frame', () => {
     );
   });
 
-  test('moves a Raft-only run to the full engine on a mode switch, with the same hash', () => {
+  test('a mode switch moves a run from the Raft-only engine to the full engine without changing its trace hash', () => {
     const run = runWith('cp', OPENING_INTERVENTIONS.slice(0, 3));
     const composed: boolean[] = [];
     const host = new RunHost(checkpointAt(run), {
@@ -145,8 +148,8 @@ test('resuming from any simulation snapshot (keyframe) reproduces the same trace
   }
 });
 
-describe('an intervention', () => {
-  test('at the latest played time discards the look-ahead without creating a branch', () => {
+describe('applying a user’s intervention, such as a cut, to a run in the worker', () => {
+  test('made at the furthest time played so far creates no branch, and discards what was simulated ahead', () => {
     const host = hostOf(runWith('cp', []));
     host.work(Infinity);
     host.frame(1_200_000, Infinity);
@@ -217,7 +220,7 @@ describe('an intervention', () => {
   });
 });
 
-describe('undo', () => {
+describe('undoing interventions in the worker', () => {
   test('removes interventions one by one at the same playback position, and redo restores them', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
@@ -236,7 +239,7 @@ describe('undo', () => {
     expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
   });
 
-  test('of an intervention in the past returns to the original branch, and redo leaves it again', () => {
+  test('of an intervention made in the past returns to the original branch, and redo returns to the new branch', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -305,7 +308,7 @@ test('a new `RunHost` restores the same state from a checkpoint', () => {
   expect(second.checkpoint).toEqual(first.checkpoint);
 });
 
-describe('run summaries', () => {
+describe('the run summaries that the worker sends to the main thread', () => {
   test('are sent at most five times a second', () => {
     let wall = 0;
     const host = hostOf(runWith('cp'), () => wall);

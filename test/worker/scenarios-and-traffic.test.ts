@@ -27,7 +27,7 @@ describe('opening another scenario', () => {
     expect(state().run).toMatchObject({ scenario: 'mumbai', settings: [], interventions: [] });
   });
 
-  it('and cutting Mumbai–Delhi shows a notice with the detour and its added latency', () => {
+  it('on the India map, cutting the Mumbai–Delhi link shows a notice with the detour and its added latency', () => {
     const harness = freshPlay();
     india(harness);
     const { state, app, until } = harness;

@@ -124,7 +124,7 @@ describe('opening a shared link', () => {
     });
   });
 
-  test('autoplays after seeking and shows no hash warning when paused later', () => {
+  test('with autoplay starts playing from the shared position, and a later pause raises no false replay-mismatch warning', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
     sender.until((state) => state.slice.time === 2 * SECOND);
     sender.frames(30);
@@ -231,7 +231,7 @@ describe('opening a shared link', () => {
     harness.until((state) => state.run.interventions.some(({ kind }) => kind === 'cut'));
   });
 
-  test('with a lock allows changing a compared mode but no settings until unlocked', () => {
+  test('that is locked lets the user change a side-by-side run’s mode, but no settings until it is unlocked', () => {
     const harness = opened({
       run: paid,
       playhead: 2 * SECOND,
@@ -259,7 +259,7 @@ describe('opening a shared link', () => {
     expect(harness.state().comparedRuns[0]?.settings).toHaveLength(1);
   });
 
-  test('shows no hash warning if the user seeks or changes the mode while it loads', () => {
+  test('does not warn that the replay differs from the sender’s if the user seeks or changes the mode while the link loads', () => {
     const sender = cutOff();
     const { fragment } = sender.app.actions.link({});
     const ways: readonly ((actions: AppHarness['app']['actions']) => void)[] = [

@@ -104,7 +104,7 @@ function after(
   }
 }
 
-test('the receiver reconstructs the summary from deltas after any list edits', () => {
+test('the receiver rebuilds the run summary from deltas, whatever edits are made to its lists', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const sender = new SliceSender();
@@ -134,7 +134,7 @@ const CROWD = runOf({
   ],
 });
 
-test('under traffic, the receiver always has the full summary and only changes are sent @prove', () => {
+test('under traffic, the worker sends only the changes to a run summary, and the receiver rebuilds the full summary @prove', () => {
   const sender = new SliceSender();
   const receiver = new SliceReceiver();
   let sent = 0;
@@ -196,7 +196,7 @@ test('every kind of reply survives packing and unpacking unchanged', () => {
   expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 
-test('the operation record packer caps its shared templates at 20,000 without losing any record', () => {
+test('packing operation records creates at most 20,000 templates for their repeated fields, and still loses no record', () => {
   const items = Array.from({ length: 21_000 }, (_, at): [number, OperationRecord] => [
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },

@@ -17,7 +17,7 @@ function delayedFeatures() {
     late: { now: () => here, load: () => coming },
     come: async () => {
       bring();
-      // Resumes only after the app's own callbacks on this promise have run.
+      // The extra `then` makes this function continue only after the app's own callbacks on `coming` have run.
       await coming.then(() => undefined);
     },
   };
@@ -37,7 +37,7 @@ test('a saved run is not overwritten while lazy features are still loading', () 
   expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
 });
 
-test('a mode chosen before its code has loaded is applied to the latest run once loading ends', async () => {
+test('a mode chosen while its code is still loading is applied afterwards, keeping interventions made in the meantime', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');
@@ -106,7 +106,7 @@ test('undo and redo are queued behind unconfirmed actions', () => {
   expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
 });
 
-test('an intervention superseded by a seed change is neither recorded nor undoable', () => {
+test('a pending intervention is dropped if the seed changes first: it is not recorded and adds no undo step', () => {
   const harness = freePlay();
   harness.app.actions.cut(ISLAND);
   harness.until((state) => state.slice.groups.length === 2);

@@ -51,7 +51,8 @@ test('live replicas stay marked stale if only crashed replicas hold an acknowled
   });
   const simulation = createSimulation(run);
   const misses = (): number => takePicture(simulation).replicas.filter(({ stale }) => stale).length;
-  // Samples often enough to see the payment before it is acknowledged.
+  // Take a picture of the replicas every 10 ms, so that at least one is taken after the payment is written but before
+  // it is acknowledged.
   for (let at = 3 * SECOND; at < 4 * SECOND; at += SECOND / 100) {
     simulation.runUntil(at);
     misses();

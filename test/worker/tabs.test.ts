@@ -26,7 +26,7 @@ function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
   return harness;
 }
 
-describe('two tabs', () => {
+describe('two browser tabs with the app open', () => {
   test('each restore their own run after a reload, even one too large for a link @prove', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
@@ -57,7 +57,7 @@ describe('two tabs', () => {
     expect(openAppHarness({ saved }).state()).toMatchObject({ theme: 'system', language: 'hi' });
   });
 
-  test('keep the active tab’s run for the next visit when an idle tab closes last', () => {
+  test('the next visit restores the run of the tab that was last used, even if an idle tab was closed after it', () => {
     const saved = new Map<string, string>();
     const idle = openTab(saved);
     rest(idle);

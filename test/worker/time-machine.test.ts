@@ -49,7 +49,7 @@ test('stepping jumps to the next violation or fault and reports the events at th
   expect(harness.state().run).toEqual(run);
 });
 
-test('healing a partition at a past time resumes playback until the replicas converge @prove', () => {
+test('“Repair all” at an earlier time in a partition resumes playback, and the replicas then converge @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;
@@ -86,7 +86,8 @@ test('an intervention in the past creates a branch, and the original can be name
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // The earlier CP run had no interventions, so it is not listed as a branch.
+  // The setup switched away from CP, which saved the CP run in `branches`. That run has no interventions, so
+  // `branchesOf` omits it and lists only the current run.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -172,7 +173,7 @@ test('undo after a restart does not restore the previous run’s interventions',
   expect(kinds()).toEqual([]);
 });
 
-test('undo creates a branch, which redo discards unless the user played it forward @prove', () => {
+test('undo creates a new timeline branch, and redo discards that branch unless the user has played it forward @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -217,7 +218,7 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
   expect(comparison?.here.contradictions).toBe(0);
   expect(comparison?.there.contradictions).toBe(1);
-  // `apart` is true while replicas have diverged, so that accepted writes may still be lost.
+  // `apart` is true if that branch's replicas have diverged, which means that writes they accepted may still be lost.
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
   actions.look(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
@@ -236,7 +237,7 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   harness.until(() => apartHere() === false);
 });
 
-test('moving an intervention earlier creates a branch @prove', () => {
+test('moving an intervention to an earlier time creates a new branch of the run @prove', () => {
   const harness = partitionedRun();
   const { run, playhead } = harness.state();
   const act = run.interventions[0]!;
@@ -282,7 +283,7 @@ test('a later intervention from the original branch can be reapplied on the curr
   expect(harness.state().playhead).toBeLessThan(frontier);
 });
 
-test('repairs of the same links match across branches regardless of link order', () => {
+test('when two branches are compared, repairs of the same links count as the same action even if listed in another order', () => {
   const heal = (at: number, fibres: string[]) => ({ kind: 'heal', at, fibres }) as const;
   const run = runWith('ap', []);
   const here = { ...run, interventions: [heal(4_000_000, [...ISLAND])] };
@@ -311,7 +312,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-test('intervening in a run shared from an earlier time keeps the original as a branch @prove', () => {
+test('intervening in a shared run before its last intervention keeps the original run as a branch @prove', () => {
   const sender = runWithTwoFaults();
   sender.app.actions.look(3_000_000);
   settle(sender);
@@ -366,7 +367,7 @@ test('moving an intervention while another is pending applies both @prove', () =
   expect(harness.state().run.interventions[0]).toEqual({ ...act, at: act.at - 100_000 });
 });
 
-test('a playback step requested while an intervention is pending runs after that intervention', () => {
+test('a request to step back to the previous fault waits until a pending intervention has been applied', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   actions.intervene({ kind: 'crash', host: 'bkc' });
@@ -391,7 +392,7 @@ test('choosing the default mode explicitly does not count as a difference betwee
     settle(harness);
   }
   expect(branchesOf(harness.state()).map(({ run }) => run.mode)).toEqual(['cp', 'ap']);
-  // A custom scenario can have a different default mode.
+  // Repeat the check with a custom scenario whose default mode is AP instead of CP.
   const main = { ...mumbai.services['main']!, mode: 'ap' as const };
   const own = { ...runWith('cp', []), scenario: { ...mumbai, services: { main } } };
   const { mode: _, ...unsaid } = own;
@@ -416,7 +417,7 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   ],
   ['playing on', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
 ])('a search for the next event is cancelled by %s @prove', (_, interrupt, expectInterrupted) => {
-  // Slows the worker so that the search takes many frames.
+  // Slow the worker down, so that its search for the next event takes many frames and can be interrupted.
   const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });
   const { actions } = harness.app;
   actions.skipOpening();

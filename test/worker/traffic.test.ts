@@ -28,7 +28,7 @@ function watch({ frame }: AppHarness, screenMs: number, frameMs = 50): void {
   for (let shown = 0; shown < screenMs; shown += frameMs) frame(frameMs);
 }
 
-describe('a fresh playground', () => {
+describe('background traffic in a newly opened playground', () => {
   it.each(['mumbai', 'india'])('starts %s with light traffic', (scenarioName) => {
     const { state } = playground(scenarioName);
     expect(state().run).toMatchObject({ scenario: scenarioName, settings: LIGHT });
@@ -70,19 +70,22 @@ describe('a fresh playground', () => {
   });
 });
 
-describe('a run created without traffic', () => {
+describe('a run created without background client traffic', () => {
   const folder = new URL('../links/', import.meta.url);
   const links = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
-  it.each(links)('opens from the released link %s with its own settings', (name) => {
-    const fragment = readFileSync(new URL(name, folder), 'utf8').trim().replace(/^.*#/, '');
-    const opened = openFragment(fragment);
-    if (!opened.ok) throw new Error('the link does not open');
-    const { state, until } = openAppHarness({ traffic: true, fragment });
-    until(({ slice }) => slice.traceHash !== '');
-    expect(state().run.settings).toEqual(opened.link.run.settings);
-    expect(state().scenario.crowd?.size ?? 0).toBe(0);
-  });
+  it.each(links)(
+    'keeps its own settings and gets no background traffic when opened from %s, a link from an earlier release',
+    (name) => {
+      const fragment = readFileSync(new URL(name, folder), 'utf8').trim().replace(/^.*#/, '');
+      const opened = openFragment(fragment);
+      if (!opened.ok) throw new Error('the link does not open');
+      const { state, until } = openAppHarness({ traffic: true, fragment });
+      until(({ slice }) => slice.traceHash !== '');
+      expect(state().run.settings).toEqual(opened.link.run.settings);
+      expect(state().scenario.crowd?.size ?? 0).toBe(0);
+    },
+  );
 
   it('is restored from storage without traffic', () => {
     const before = playground('mumbai', {});
@@ -124,9 +127,9 @@ describe('the background clients’ wallets', () => {
   );
 });
 
-describe('playback speed with traffic', () => {
+describe('playback speed with background traffic', () => {
   it.each(['mumbai', 'india'])(
-    'stays at 1× after a cut in %s, so that each side gets 20 requests within 5 s @prove',
+    'stays at 1× after a partition in the scenario %s, so that each side finishes 20 requests within 5 s @prove',
     (scenarioName) => {
       const harness = playground(scenarioName);
       const { app, state } = harness;
@@ -160,7 +163,7 @@ describe('playback speed with traffic', () => {
   });
 });
 
-describe('an idle page', () => {
+describe('a page that the user leaves idle', () => {
   const STEP_MS = 400;
   const idle = (): AppHarness => {
     const harness = playground('mumbai', {});

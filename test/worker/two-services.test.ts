@@ -33,7 +33,7 @@ test('a client of a second wallet service is shown with its operations', () => {
   expect(operations).toMatchObject([{ service: 'savings', outcome: 'ok' }]);
 });
 
-describe('with the focus on the second service', () => {
+describe('when the page displays the second of two services', () => {
   const main = mumbai.services['main']!;
   const hosts = main.hosts.slice(0, 3);
   const shown = { service: 'savings', key: 'nest' };
@@ -60,12 +60,12 @@ describe('with the focus on the second service', () => {
     expect(inspected()).toEqual(hosts.map((id) => [id, 'dynamo']));
   });
 
-  test('quorums are counted among that service’s hosts', () => {
+  test('quorum sizes are based on the hosts of the second service, not the first', () => {
     const { write } = levelsOf({ ...withSavings({ hosts }), shown }, 'tunable');
     expect(write.of).toBe(3);
   });
 
-  test('quorums exclude that service’s coordinators that store no replica', () => {
+  test('quorum sizes do not count that service’s coordinator-only hosts', () => {
     const outside = withSavings({ dynamo: { coordinator: 'outside' } });
     expect(levelsOf({ ...outside, shown }, 'tunable').write.of).toBe(main.hosts.length - 1);
   });

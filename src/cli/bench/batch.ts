@@ -1,4 +1,7 @@
-/** Benchmark P19: speedup over the released engine for runs that measure only availability and latency. */
+/**
+ * Benchmark P19: how much faster the current engine is than the released one, on runs that measure only availability
+ * and latency.
+ */
 import type { Run } from '../../engine/index.ts';
 import { COMMON_READINGS, simulationFor, valuesOf } from '../../engine/internal.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';

@@ -23,7 +23,10 @@ import { BENCH_GOALS, interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const ROUNDS = 3;
-/** Histories generated per kind. Even-numbered ones contain occasional wrong results. */
+/**
+ * The number of histories generated for each entry of `KINDS`. Every second history contains a few deliberately wrong
+ * results.
+ */
 const GENERATED = 20;
 const KINDS: readonly {
   readonly model: RecordedModel;

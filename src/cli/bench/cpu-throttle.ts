@@ -8,7 +8,7 @@ const RUN_MS = 2;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Windows has no SIGSTOP. */
+/** CPU throttling works by pausing the browser's processes with SIGSTOP, which Windows does not have. */
 export const CAN_SLOW = process.platform !== 'win32';
 
 async function renderersOf(browser: Browser): Promise<number[]> {
@@ -44,7 +44,8 @@ export async function withCpuThrottle<T>(
       await sleep(RUN_MS);
       signal(renderers, 'SIGSTOP');
       ranMs += performance.now() - from;
-      // Timers fire late, so each pause also corrects the drift accumulated so far.
+      // Pause until the total elapsed time is `factor` times the total running time. Using totals corrects for earlier
+      // timers that fired late.
       await sleep(Math.max(0, begun + factor * ranMs - performance.now()));
       signal(renderers, 'SIGCONT');
     }

@@ -88,7 +88,10 @@ export const observationCost = guard('P5', (engines) => {
   });
 });
 
-/** Cost of a message in etcd's Raft library, in pop-and-push pairs on our event queue (see the README). */
+/**
+ * The measured CPU cost of one message in etcd's Raft library. The unit is one "hold": a pop plus a push on this
+ * simulator's event queue. See P14 in the README.
+ */
 const ETCD_HOLDS = 40;
 
 /** Counts messages between replicas only, because etcd's Raft library, our comparison, has no clients. */
@@ -125,7 +128,7 @@ export const besideEtcd = guard('P14', (engines) => {
 const MANY = 31;
 const FEW = 5;
 
-/** Cost per message with 31 replicas relative to 5. */
+/** Benchmarks the simulator's time per message with 31 replicas, divided by its time per message with 5 replicas. */
 export function crowdedCost(): BenchRow {
   const runs = [MANY, FEW].map((replicas) => freshRun(saturated(replicas, 'hub'), 'cp'));
   const messages = runs.map((run) => runToEnd(run).messages.delivered);

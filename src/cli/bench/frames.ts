@@ -63,7 +63,10 @@ function inFlight(): number {
   return simulation.flights(0).length;
 }
 
-/** Plays the run and records its frames. The expression `ready` must hold before and after. */
+/**
+ * Plays the run in a browser page and profiles its frames. `ready` is a JavaScript expression that must be true in the
+ * page both before and after the measurement.
+ */
 async function measurePlayback(
   built: BuiltPage,
   compare: readonly Run[],

@@ -9,7 +9,10 @@ import { measuredRow, notMeasured } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
-/** Simulated time at which to measure the heap, shortly before the page stops its second worker. */
+/**
+ * The page runs a second worker for the other consistency mode, until the history gets too long. Measure the heap at
+ * this simulated time, shortly before then, while both workers are alive.
+ */
 const BOTH_UNTIL = 130_000_000;
 
 /** Heap usage in bytes: JS objects, array buffers and browser objects such as DOM nodes. */

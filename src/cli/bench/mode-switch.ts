@@ -61,7 +61,10 @@ interface SwitchTiming {
 
 const radioOf = (mode: Mode): string => `input[type=radio][value=${mode}]`;
 
-/** Page script that times the next click. A message posted from an animation frame arrives after the paint. */
+/**
+ * Returns a script for the page that measures the time from the next click until the result is painted. To detect the
+ * paint, it posts a message from an animation frame, which is delivered only after painting.
+ */
 const timing = (
   mode: Mode,
   hash: string,

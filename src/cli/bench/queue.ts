@@ -40,7 +40,10 @@ export function holdOurs(size: number, holds: number): () => void {
   };
 }
 
-/** The hold benchmark for flatqueue: with typed arrays if `capacity` is given, else growable ones. */
+/**
+ * The classic "hold" benchmark (pop the earliest item, then push a later one) for the `flatqueue` library. The queue
+ * uses typed arrays if `capacity` is given, and growable arrays otherwise.
+ */
 function holdFlat(size: number, holds: number, capacity?: number): () => void {
   const queue = new FlatQueue(capacity);
   for (let value = 0; value < size; value++) queue.push(value, HOLD_DELAYS[value & (DELAYS - 1)]!);

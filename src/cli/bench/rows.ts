@@ -17,7 +17,10 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/** Each benchmark's target. For the regression benchmarks (P1, P3, P5, P14), the released engine's worst result. */
+/**
+ * The target of each benchmark. P1, P3, P5 and P14 guard against regressions, so their target is the worst result of
+ * the released engine.
+ */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),

@@ -24,7 +24,10 @@ export function runToEnd(run: Run): ReturnType<typeof createSimulation> {
 
 const DURATION = 3_000_000;
 
-/** A scenario's number of links is limited, so large clusters connect through a hub site. */
+/**
+ * The id of a central site through which large clusters are connected. A full mesh would exceed the limit on a
+ * scenario's number of links.
+ */
 const HUB = 'hub';
 
 /**

@@ -12,12 +12,15 @@ import { RunHost, STRIDE } from '../../worker/run/run-host.ts';
 import { interleaved, measuredRow, timed } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/** The longest playable run. With nine replicas and this heartbeat it has a million events. */
+/**
+ * The benchmark uses the longest run that the app can play. With nine replicas and the `HEARTBEAT` interval, that run
+ * has a million events.
+ */
 const END: Micros = LIMITS.played;
 const HEARTBEAT: Micros = 18_900;
 const EVENTS = 1_000_000;
 const SEEKS = 200;
-/** With only three rounds, a single garbage collection could skew the result. */
+/** The number of rounds measured. With only a few, such as three, a single garbage collection could skew the result. */
 const ROUNDS = 11;
 const OVERHEAD_MAX = 0.1;
 const HEAP_MAX_MB = 150;

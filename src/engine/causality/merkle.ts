@@ -10,7 +10,7 @@ export const BRANCHES = 4;
 export const LEAF_DEPTH = 3;
 const LEAVES = BRANCHES ** LEAF_DEPTH;
 
-/** Hashes by depth, then by position. */
+/** The hashes of a Merkle tree's nodes: one array per depth, indexed by the node's position at that depth. */
 export type MerkleTree = readonly Uint32Array[];
 
 export interface MerkleNode {

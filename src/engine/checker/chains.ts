@@ -9,7 +9,10 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /** Edges proving that `version` took effect: the updates leading from it to a version that a client saw. */
+  /**
+   * Returns the evidence that `version` took effect: the chain of updates that leads from it to a version that some
+   * client saw, ending with that client's read.
+   */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
@@ -23,7 +26,10 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** The edges of update chain `block` that link `version` to the block's `fVersion` and `sVersion`. */
+  /**
+   * `block` is a chain of versions, each an update of the one before. Returns the update edges along the part of the
+   * chain that spans three versions: `version`, `block.fVersion` and `block.sVersion`.
+   */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
     const edges: EvidenceEdge[] = [];
@@ -36,7 +42,10 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** The newest version written at or after event `since` that is known to precede event `call`. */
+  /**
+   * Returns the newest version that is known to have existed before the event with index `call`. Only versions whose
+   * write began at or after the event with index `since` are considered.
+   */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;
     for (const cluster of this.values()) {

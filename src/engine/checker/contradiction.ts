@@ -10,12 +10,18 @@ import type { Violation } from './verdict.ts';
 export interface OrderCycle {
   /** Why operation A must come after operation B: the single edge from B to A. */
   readonly after: readonly Because[];
-  /** Why operation A must come before operation B: the path of edges from A to B. */
+  /**
+   * The path of ordering edges from A to B, which shows that operation A must come before operation B. The cycle's
+   * remaining edge, `after`, shows the opposite.
+   */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
-  /** The operations involved. `contradiction`, if set, orders the first both before and after the second. */
+  /**
+   * The operations involved in the violation. If `contradiction` is set, it shows that the first of them would have to
+   * come both before and after the second.
+   */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
@@ -30,7 +36,8 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : explainAmong(members, blame);
   while (!found) {
-    // Add the writers of the observed versions, which establish the version order.
+    // No contradiction was found among these operations. Add the writes whose versions they saw, which may establish
+    // the order of those versions, and try again.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MOST_MEMBERS;
@@ -79,7 +86,10 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
   return { after: after.map(placed), before: before.map(placed) };
 }
 
-/** Converts to the imported-history format, dropping observed versions whose writer is not in `ids`. */
+/**
+ * Converts a simulated operation to the format of imported histories. The version that the operation saw is left out if
+ * the write that created it is not in `ids`.
+ */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,
   index: number,
@@ -103,7 +113,10 @@ function asRecorded(
   };
 }
 
-/** Finds a cycle, preferably starting at operation `wanted` or else at a stale read. Null if there is none. */
+/**
+ * Finds a cycle in the ordering constraints `edges`, or returns null. It prefers a cycle through the operation
+ * `wanted`. Any other cycle is rotated to begin at a stale read, if it has one.
+ */
 export function contradictionOf(edges: readonly Because[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);
   if (own) return own;

@@ -62,7 +62,10 @@ export function fork(
   );
 }
 
-/** Violation: `version` was returned after a later update in its own chain had completed. */
+/**
+ * Builds the violation for a stale read: `version` was returned although a later version had already been written.
+ * `chain` is the sequence of updates that leads from `version` to that later one.
+ */
 export function staleInChain(
   event: HistoryEvent,
   version: VersionId,
@@ -84,8 +87,9 @@ export function staleInChain(
 }
 
 /**
- * Violation: an operation invoked at `call` returned `version` from block (chain of updates) `u`, which must come
- * both before and after block `v`. `links` are the update edges within the two blocks.
+ * Builds the violation for two chains of updates (blocks `u` and `v`) that must each come before the other. The
+ * operation invoked at `call` returned `version`, which is in `u`. `links` are the edges between updates inside each
+ * chain.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -110,7 +114,10 @@ export function blockConflict(
   );
 }
 
-/** Reads-from edges into an update chain's first-completed (`fOp`) and last-invoked (`sOp`) operations. */
+/**
+ * A `Block` is a chain of updates. Returns two reads-from edges, each from a version to the operation that saw it: for
+ * the chain's first operation to complete (`fOp`), and for its last to be invoked (`sOp`).
+ */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
@@ -118,7 +125,10 @@ function endsOf(block: Block): EvidenceEdge[] {
   ];
 }
 
-/** Violation: a read of a version known to be overwritten. The `shown` edges prove the overwrite. */
+/**
+ * Builds the violation for a read that returned a version already known to be overwritten. `shown` holds the evidence
+ * edges that prove the overwrite.
+ */
 export function readOfRetired(
   event: HistoryEvent,
   version: VersionId,
@@ -143,7 +153,10 @@ export function readOfRetired(
   );
 }
 
-/** Violation: any other ordering conflict of two versions. The `shown` edges prove that `other` took effect. */
+/**
+ * Builds the violation for a conflict in the order of `version` and `other` that fits no more specific kind. `shown`
+ * holds the edges which prove that the write of `other` took effect.
+ */
 export function disorder(
   event: HistoryEvent,
   version: VersionId,

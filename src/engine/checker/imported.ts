@@ -12,7 +12,10 @@ import { registerEffectOf } from './search/registers.ts';
 
 export interface ImportedRecords {
   readonly records: readonly OperationRecord[];
-  /** Number of results that the records cannot express, such as reads with an ambiguous writer. */
+  /**
+   * The number of operation results that could not be converted to `records` exactly, such as a read of a value that
+   * several operations wrote.
+   */
   readonly undecided: number;
 }
 
@@ -94,7 +97,10 @@ class Versions {
     this.of(key, value).push({ id, call });
   }
 
-  /** The version that an operation saw, or undefined if ambiguous. Its own write (`own`) is excluded. */
+  /**
+   * Returns the version that an operation read, by finding the write of `value`. The operation's own write (`own`) is
+   * not a candidate. Returns undefined if several writes could be the source.
+   */
   seen({ key, end }: RecordedOperation, value: unknown, own: OperationId): VersionId | undefined {
     const writers = this.of(key, value).filter(({ id }) => id !== own);
     const begun = writers.filter(({ call }) => call < end);

@@ -6,9 +6,15 @@ export interface JudgedEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** For an edge between two writes: the operation that ran after `from` yet read the value of `to`. */
+  /**
+   * Set on an edge between two writes. It is the read that forces their order: it ran after the write `from`, yet
+   * returned the value of the write `to`.
+   */
   readonly reader?: number;
-  /** For an edge from a read to a write: the writer of the value that `from` read and `to` overwrote. */
+  /**
+   * Set on an edge from a read (`from`) to the write (`to`) that overwrote the value that it read. This is the
+   * operation that originally wrote that value.
+   */
   readonly replaced?: number;
 }
 

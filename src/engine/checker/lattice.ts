@@ -62,7 +62,8 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
   'causal-convergence': 'sticky',
   'weak-causal': 'sticky',
   pram: 'sticky',
-  // Sticky, because a client must see its own last transaction and so stay with a replica that has it.
+  // Read atomic needs sticky availability: a client must see its own last transaction, so during a partition it must
+  // stay with a replica that has that transaction.
   'read-atomic': 'sticky',
   'read-your-writes': 'sticky',
   'read-committed': 'total',

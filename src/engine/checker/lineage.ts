@@ -10,8 +10,8 @@ import type { VersionId } from '../model.ts';
 export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
 /**
- * A version in the ancestry tree. Cloned checkers share nodes, so attaching a tree to a new parent replaces its
- * nodes instead of mutating them. A root's pointers refer to itself.
+ * A version in the tree that records which version derives from which. Nodes are immutable because cloned checkers
+ * share them, so giving a tree a new parent creates new nodes. In a root, `parent` and `jump` point to the node itself.
  */
 class Node {
   readonly version: VersionId;
@@ -20,8 +20,9 @@ class Node {
   readonly jump: Node;
   readonly root: Node;
   /**
-   * Top of the unbranched path that contains this node, so that `isAncestorOf` can skip whole paths. Only a first child
-   * extends its parent's path; a first child added by a cloned checker just shortens a path, harmlessly.
+   * The top node of the path that this node is on, so that `isAncestorOf` can skip whole paths. A node's first child
+   * continues its path, and later children start new ones. If a cloned checker added the first child, the path is
+   * merely shorter.
    */
   readonly line: Node;
   private isCarriedOn = false;
@@ -48,7 +49,10 @@ class Node {
   }
 }
 
-/** Skew-binary jump pointer for a child of `parent`: spans the next two jumps if they are equally long. */
+/**
+ * Returns the jump pointer (a skew-binary shortcut to an ancestor) for a new child of `parent`. If the parent's jump
+ * and the one after it are equally long, it points to where they end; otherwise to `parent`.
+ */
 function jumpFrom(parent: Node): Node {
   const { jump, depth } = parent;
   return depth - jump.depth === jump.depth - jump.jump.depth ? jump.jump : parent;
@@ -56,7 +60,10 @@ function jumpFrom(parent: Node): Node {
 
 export class Lineage {
   private nodes = new ByOperation<Node>();
-  /** Trees whose root has no known parent yet: each root's descendants, listed parents first. */
+  /**
+   * Versions whose ancestry is not yet connected to the initial version. Each key is a version whose parent is unknown,
+   * and its value lists that version's descendants, parents before children.
+   */
   private detached = new Map<VersionId, VersionId[]>();
 
   /** Records that `version` was derived from `parent`. Later calls for the same version are ignored. */
@@ -68,7 +75,7 @@ export class Lineage {
       else this.addChild(version, parent);
       return;
     }
-    // Ignore cycles, which only a faulty history can contain.
+    // Do not add the link if it would make `version` its own ancestor. Only a faulty history can contain such a cycle.
     const kinship = this.kinship(version, parent);
     if (kinship === 'ancestor' || kinship === 'same') return;
     this.detached.delete(version);

@@ -39,9 +39,15 @@ export interface ModelResult {
    */
   readonly why: ModelVerdict['why'] | 'unsettled' | 'other';
   readonly basis: 'values' | 'state';
-  /** Number of reads (or writes, for convergence) that tested the model. At 0, `ok` is vacuous. */
+  /**
+   * Number of reads that were checked against the model (for convergence, the number of writes). If it is 0, the
+   * verdict `ok` only means that there was nothing to check.
+   */
   readonly checked: number;
-  /** History indices of the operations that show a violation. `proof` is set if they cannot be ordered. */
+  /**
+   * The history indices of the operations that demonstrate a violation. If the violation is that they have no valid
+   * order, `proof` shows why.
+   */
   readonly operations: readonly number[];
   readonly proof: ModelProof | null;
 }
@@ -64,7 +70,10 @@ export interface ModelReportOptions {
   readonly copies?: ReplicaConvergence;
   /** Staleness bounds. The default, 10 writes and 5 s, is Azure Cosmos DB's tightest for one region. */
   readonly bounds?: Bounds;
-  /** Maximum number of operation placements in the search for a sequential order. */
+  /**
+   * Limits the search for a sequential order to this many steps, where a step appends one operation to the candidate
+   * order.
+   */
   readonly budget?: number;
 }
 
@@ -147,7 +156,8 @@ function judged(
   ): ModelResult => {
     const operations = found.proof?.operations ?? [];
     const all = { why: null, basis: 'values', checked: reads, operations, proof: null } as const;
-    // Downgrade `ok` to `unknown` if some reads have an ambiguous writer.
+    // If it is unclear which write some read saw, the check is not exact. An `ok` verdict is then replaced by this
+    // `unknown` one.
     const open = { verdict: 'unknown', why: 'undecided' } as const;
     return { ...all, ...found, ...(exact || found.verdict !== 'ok' ? {} : open) };
   };
@@ -274,7 +284,10 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. If `hold` is true they are known to hold, so it only counts the reads. */
+  /**
+   * Checks the session guarantees. Pass `hold` as true if they are already known to hold; the method then only counts
+   * the reads that they cover.
+   */
   sessions(
     models: WeakModels,
     hold: boolean,
@@ -296,12 +309,16 @@ class HistoryReplay {
 
   private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModels) {
     const from = this.place(returned);
-    // A version that was never written is an invalid read, not a stale one.
+    // If the read returned a version that nobody wrote (`from < 0`) and that is not the initial one, prove that the
+    // read is invalid rather than stale.
     if (from < 0 && returned !== INITIAL) return models.proofOfFlaw();
     return models.proofOfOld(this.place(blame), from, this.place(expected));
   }
 
-  /** Compares two versions by one client (negative: `a` is older). Undefined unless the earlier was acknowledged. */
+  /**
+   * Orders two versions that the same client wrote: the result is negative if `a` is older. Returns undefined if the
+   * writers differ, or if the earlier write was not acknowledged.
+   */
   private readonly isOlder = (a: VersionId, b: VersionId): number | undefined => {
     if (clientOf(a) !== clientOf(b)) return undefined;
     const earlier = this.lookup(Math.min(a, b));

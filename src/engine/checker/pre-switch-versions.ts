@@ -6,7 +6,10 @@ import { clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 
 export class PreSwitchVersions {
-  /** Each client's first version written after the mode switch. Its lower version ids predate the switch. */
+  /**
+   * For each client, the id of the first version that it wrote after the mode switch. Any version from that client with
+   * a lower id was written before the switch.
+   */
   private readonly first = new Map<ClientId, VersionId>();
   private readonly seen = new Set<VersionId>();
 

@@ -34,7 +34,10 @@ export class RegisterChecker {
   private retired = new RetiredVersions();
   private epoch = 0;
   private resetAt = -1;
-  /** The register's value when the checker last restarted (null until known), and the operation that revealed it. */
+  /**
+   * `initial` is the register's value at the point where checking last restarted, or null while it is unknown.
+   * `initialShownBy` is the operation that revealed that value.
+   */
   private initial: VersionId | null = INITIAL;
   private initialShownBy: OperationId = INITIAL;
   private sweepAt = 4;
@@ -104,7 +107,8 @@ export class RegisterChecker {
       return null;
     }
     if (event.f === 'read') {
-      // A declined update counts as a read of the version it saw; its own version is never written.
+      // A declined update also ends here, as a read of the version that it saw. `own` is then the version that it would
+      // have written, which must be dismissed as never written.
       const dismissed = own ? this.dismiss(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -121,7 +125,10 @@ export class RegisterChecker {
     );
   }
 
-  /** Fast path for an update that extends a chain and has no readers yet, so that no check can fail. */
+  /**
+   * Fast path for an update that builds on the last version of a chain (`front`) and that nobody has read yet. Most
+   * checks cannot fail in this case, so they are skipped.
+   */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
     own.f = event.index;
@@ -173,7 +180,10 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /** Records that the update which wrote `behind` read version `seen`, so no version lies between the two. */
+  /**
+   * Records that an update read version `seen` and wrote the version in `behind`. The written version must therefore
+   * come directly after `seen`, with no other version between them.
+   */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -222,7 +232,10 @@ export class RegisterChecker {
     return null;
   }
 
-  /** Starts a block (version chain) for a newly observed version, and links a CAS to its expected version. */
+  /**
+   * When a version is first observed, starts a new block for it. A block is a chain of versions known to be
+   * consecutive. If a CAS wrote the version, links it directly after the version that the CAS expected.
+   */
   private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
     if (cluster.block !== 0) return null;
     cluster.block = ++this.blockCount;
@@ -249,8 +262,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the `version` that an operation returned. Returns a violation if it cannot have been current, or null if
-   * the version and the operation both predate the checker's last reset.
+   * Returns the record of the `version` that an operation saw, or a violation if that version cannot have been current.
+   * Returns null if both the version and the operation predate the last reset of this checker.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
@@ -258,7 +271,8 @@ export class RegisterChecker {
     if (this.preSwitch?.appears(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // Mark the version as overwritten, so that its next read is reported as stale, not as never written.
+        // This version predates a mode switch, and a `newer` one has replaced it. Record it as overwritten, so that a
+        // read of it is reported as stale and not as a value that was never written.
         const proof = supersededBy(newer);
         const fOp = event.operation;
         const retiredVersion = {
@@ -366,7 +380,10 @@ export class RegisterChecker {
     this.blocks.delete(block.id);
   }
 
-  /** Discards the versions at the start of a chain that were certainly overwritten before event `horizon`. */
+  /**
+   * Discards the oldest versions in `block`, a chain of successive updates: those that were certainly overwritten
+   * before the event with index `horizon`.
+   */
   private dropFront(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.f >= horizon) {

@@ -1,6 +1,7 @@
 /**
- * Retired versions: those that can no longer be read without a violation. To bound memory, only recent ones keep
- * their proof; older ones are recognised by each client's write order.
+ * Tracks retired versions, which are so old that any read of them violates linearizability. To bound memory, only
+ * recently retired versions keep the evidence for this. Older ones are recognised from the order of each client's
+ * writes.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
@@ -8,7 +9,10 @@ import type { Cluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
-  /** The checker's epoch at retirement. Each violation starts a new epoch, which voids earlier proofs. */
+  /**
+   * The checker's epoch when this version was retired (found to be overwritten). Each violation starts a new epoch, and
+   * `proof` is valid only within its own epoch.
+   */
   readonly epoch: number;
   readonly failed: boolean;
   readonly next: VersionId | null;
@@ -26,7 +30,10 @@ export interface RetirementProof {
   readonly olderOp: OperationId;
 }
 
-/** Placeholder for versions that need no proof: failed writes and versions of an earlier epoch. */
+/**
+ * An empty proof, for a discarded version that needs no evidence of having been overwritten: its write failed, or it
+ * dates from an earlier epoch (each violation starts a new one).
+ */
 export const NO_PROOF: RetirementProof = {
   newer: 0,
   newerOp: 0,
@@ -34,13 +41,18 @@ export const NO_PROOF: RetirementProof = {
   newerStart: 0,
   olderOp: 0,
 };
-/** The epoch reported for retired versions whose details have been discarded. */
+/**
+ * The `epoch` value reported for a version that was overwritten so long ago that the checker has discarded its details.
+ */
 export const LONG_AGO = -1;
 
 const ROW = 128;
 const ROWS = 4;
 
-/** Uses this newer version, and the first operation that saw it, as proof that an older one was overwritten. */
+/**
+ * Builds the proof that an older version was overwritten. The proof names the newer `version` and the first operation
+ * that observed it (`fOp`).
+ */
 export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProof => ({
   ...NO_PROOF,
   newer: version,
@@ -49,14 +61,23 @@ export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProo
 });
 
 export class RetiredVersions {
-  /** The latest batch of retired versions, in order. A list, not a map, because lookups are rare. */
+  /**
+   * The batch that is being filled with retired (overwritten) versions, oldest first. It is a list rather than a map
+   * because lookups are rare.
+   */
   private currentRow: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];
-  /** For each client, its highest overwritten version whose full record was dropped to save memory. Copy-on-write. */
+  /**
+   * For each client, the highest id among its overwritten versions whose records were discarded to save memory. The map
+   * is replaced rather than mutated, so clones can share it.
+   */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
-  /** Records a retired version. `again` means it may already be listed and should then be replaced. */
+  /**
+   * Records a version that the checker no longer tracks in full. `again` means that it may have been recorded before,
+   * in which case the old entry is replaced.
+   */
   retire(retired: RetiredVersion, again: boolean): void {
     const place = again
       ? this.currentRow.findIndex(({ version }) => version === retired.version)

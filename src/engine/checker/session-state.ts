@@ -5,16 +5,28 @@
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
-/** A session's reads must be no older than this version, which it or a session it depends on read or wrote. */
+/**
+ * A lower bound for a session's reads of one key: they must return `version` or something newer. The session read or
+ * wrote that version itself, or depends on another session that did.
+ */
 export interface Floor {
   readonly version: VersionId;
-  /** If this bound was inherited by reading another session's write, that write; otherwise null. */
+  /**
+   * A `Floor` is the oldest version that a session may still read. If the session inherited it by reading another
+   * session's write, this is that write. Otherwise it is null.
+   */
   readonly via: VersionId | null;
-  /** Links to another lower bound on the same key, kept because its version is concurrent with this one. */
+  /**
+   * A `Floor` is the oldest version of a key that a session may still read. This links to another floor for the same
+   * key, which is kept too because the two versions are concurrent.
+   */
   readonly beside: Floor | undefined;
 }
 
-/** `values` and `versions` both mean older, as proven by clients' replies or by the servers' version order. */
+/**
+ * How one version compares in age with another. Both `values` and `versions` mean "older": `values` if the replies seen
+ * by clients prove it, and `versions` if the servers' version order does.
+ */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
 
@@ -31,7 +43,10 @@ export class GuaranteeState {
   violations = 0;
   first: SessionViolation | null = null;
   readonly guarantee: Guarantee;
-  /** For each key, the latest lower bound on the versions read. Immutable, so clones share the bounds. */
+  /**
+   * By key: the oldest version that this session may still read without violating the guarantee. The entries are
+   * immutable, so clones can share them.
+   */
   private floors: (Floor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {
@@ -72,7 +87,10 @@ const linked = (beside: Floor | undefined, floor: Floor): Floor =>
 /** A session's reads and writes, in order. Packed as numbers, because objects would slow the GC in long runs. */
 class AccessLog {
   length = 0;
-  /** Pairs of (version, 2 * key + isWrite). Append-only and shared by clones; each reads up to its own `length`. */
+  /**
+   * A flat array with two numbers per access: the version, then `2 * key + isWrite`. Clones share the array, which is
+   * only appended to, and each clone reads up to its own `length`.
+   */
   private numbers: number[] = [];
 
   push(key: number, version: VersionId, wrote: boolean): void {

@@ -26,7 +26,10 @@ import type { SessionStatus, SessionViolation } from './verdict.ts';
 /** The servers' version order: negative if `a` is older than `b`; 0 or undefined if unknown. */
 export type VersionOrder = (a: VersionId, b: VersionId) => number | undefined;
 
-/** Number of clients for which the online check covers monotonic writes and writes follow reads. */
+/**
+ * Checking the guarantees "monotonic writes" and "writes follow reads" is costly, so it is done only for this many
+ * clients, starting with the first.
+ */
 const READERS = 32;
 
 export class SessionChecker {
@@ -38,7 +41,10 @@ export class SessionChecker {
   private own: boolean[] = [];
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /** For each write, the length of its session's access log when the write was invoked. */
+  /**
+   * For each write, how many reads and writes its session had logged when the write was invoked. Those are the accesses
+   * that the write depends on.
+   */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 
@@ -58,7 +64,8 @@ export class SessionChecker {
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
     if (event.f !== 'read' && seen !== undefined) this.lineage.link(record.id, seen);
-    // A CAS names the version it expected, which this session need not have read; do not count it as a read.
+    // Do not count a compare-and-set as a read. Its `seen` is the version that it expected, which this session may
+    // never have read.
     const broken =
       seen === undefined || op.f === 'cas' ? NOTHING : this.read(event, client, key, seen);
     if (event.f !== 'read') this.wrote(client, key, record.id);
@@ -129,7 +136,10 @@ export class SessionChecker {
     session.accesses.push(key, version, true);
   }
 
-  /** After a session reads `write`, its reads must be no older than what the write's author had read or written. */
+  /**
+   * Records that `client` has read `write`. From now on, that client's reads must be at least as new as everything the
+   * write's author had read or written before making it.
+   */
   private learn(session: SessionState, client: ClientId, write: VersionId): void {
     const author = clientOf(write);
     if (write === INITIAL || author === client || client >= this.readers) return;
@@ -146,7 +156,10 @@ export class SessionChecker {
     known[author] = Math.max(known[author] ?? 0, until);
   }
 
-  /** Checks one read against one guarantee. Reports at most one violation, for the earliest bound broken. */
+  /**
+   * Checks a read against one session guarantee, which sets lower bounds on the version that the read may return. If
+   * the read is older than several bounds, only the earliest is reported as a violation.
+   */
   private judge(
     guaranteeState: GuaranteeState,
     event: HistoryEvent,

@@ -56,7 +56,8 @@ function staleness(
 ): Staleness {
   let k = 0;
   let earliest = Infinity;
-  // Scan newest first, and stop at writes that finished before the returned one: they cannot be newer.
+  // Scan the writes newest first. Stop at one that finished no later than the write whose value the read returned (at
+  // `finish`), because it and all earlier ones cannot be newer than that value.
   for (let i = (writes?.length ?? 0) - 1; i >= 0; i--) {
     const write = writes!.at(i)!;
     if (write.finishedIndex <= finish) break;

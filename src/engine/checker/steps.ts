@@ -54,7 +54,7 @@ export function updatesOf({ type, steps }: RecordedTransaction): readonly string
     touched.add(key);
   }
   return [...seen].flatMap(([key, value]) => {
-    // An empty list may be recorded as nil.
+    // A read of an empty list may be recorded as nil, so treat nil as `[]` for a key that is appended to.
     const version = written.get(key) === 'append' ? (value ?? []) : value;
     return written.has(key) ? [JSON.stringify([key, version])] : [];
   });

@@ -16,19 +16,31 @@ import { transactionOf } from './steps.ts';
 import type { RecordedTransaction } from './steps.ts';
 
 export interface IsolationJudgement extends Judgement {
-  /** Set if the verdict is unknown because reads have ambiguous writers, not because the budget ran out. */
+  /**
+   * Set if the verdict is unknown because the checker cannot tell which write some read saw. Absent if it is unknown
+   * because the search budget ran out.
+   */
   readonly why?: 'undecided';
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /** Set if the isolation level in `holds` is neither ruled out by an anomaly nor proven by a valid order. */
+  /**
+   * Set if the isolation level in `holds` is only presumed: no anomaly rules it out, but no transaction order that
+   * proves it was found either.
+   */
   readonly isUnproven?: true;
 }
 
-/** Limits on locating the first violating event: operations in the history, and search steps. */
+/**
+ * The first violating event is located only in histories of at most `MOST_TO_DATE` operations. The search for it may
+ * take up to `STEPS_TO_DATE` steps.
+ */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
-/** Search budget for a weaker isolation level: steps per transaction, plus a base amount. */
+/**
+ * Step limit of the search for an order that proves a weaker isolation level: this many steps per transaction, plus
+ * `LEAST_STEPS`.
+ */
 const STEPS_A_TRANSACTION = 20;
 const LEAST_STEPS = 100_000;
 
@@ -56,7 +68,8 @@ export function judgeIsolation(
     return { ...judged, verdict: 'unknown', why: 'undecided', anomalies: [] };
   }
   const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);
-  // If the version order is total, every dependency is known and an acyclic graph implies a valid order.
+  // `isWhole` is true if the order of every key's versions is fully known. All dependencies are then known too, so an
+  // acyclic dependency graph proves that a valid order exists and no further search is needed.
   const isWhole = records instanceof Lists || records.isWhole;
   const strongestLevel = (most: Isolation | null) =>
     isWhole ? { holds: most } : strongestSatisfied(transactions, init, most);
@@ -86,7 +99,10 @@ export function judgeIsolation(
   return { ...searched, ...(searched.verdict === 'ok' ? { holds } : strongestLevel(ISOLATION[1])) };
 }
 
-/** Searches for the strongest isolation level, at most `most`, that some order of the writes satisfies. */
+/**
+ * Finds the strongest isolation level that the history satisfies under some order of its writes. Levels stronger than
+ * `most` are not tried.
+ */
 function strongestSatisfied(
   transactions: readonly RecordedTransaction[],
   init: unknown,
@@ -96,7 +112,8 @@ function strongestSatisfied(
   if (most === null) return { holds: null };
   if (units === 'ambiguous') return { holds: most, isUnproven: true };
   for (const holds of ISOLATION.slice(ISOLATION.indexOf(most))) {
-    // These levels only require the known dependencies to be acyclic.
+    // Read committed and read uncommitted require only that the known dependencies have no cycle, so they need no
+    // search for a serial order.
     if (holds === 'read-committed' || holds === 'read-uncommitted') return { holds };
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.after = null;

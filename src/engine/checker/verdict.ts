@@ -22,7 +22,10 @@ export interface Violation {
   readonly blame: OperationId;
   /** A small set of operations that proves the violation. */
   readonly operations: readonly OperationId[];
-  /** The two conflicting versions: both updates for `fork`; the read and the newer version for `stale`. */
+  /**
+   * The ids of the two conflicting versions. For a `fork` (two updates of one version), the versions that they wrote.
+   * For a `stale` read, the version that it returned and the newer one that it missed.
+   */
   readonly versions: readonly VersionId[];
   readonly edges: readonly {
     readonly from: OperationId;
@@ -49,16 +52,22 @@ export interface SessionViolation {
   readonly blame: OperationId;
   readonly returned: VersionId;
   /**
-   * The newer version that should have been seen. For monotonic writes and writes follow reads, `via` is the
-   * observed write that required it.
+   * The newer version that the client should have seen. For the guarantees "monotonic writes" and "writes follow
+   * reads", `via` is the write that the client did see and that made this version required.
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;
-  /** How the two versions were ordered: from replies alone, or from the servers' version order. */
+  /**
+   * How the checker knows that `expected` is newer than the version returned: from the values in the clients' replies
+   * alone, or from the servers' version order.
+   */
   readonly basis: 'values' | 'versions';
 }
 
-/** A session's status per guarantee. `unknown`: no read was checked, or a read's version could not be ordered. */
+/**
+ * A client session's result for each session guarantee. The verdict is `unknown` if no read has been checked, or if the
+ * checker could not tell whether a version that was read is new enough.
+ */
 export type SessionStatus = Readonly<
   Record<
     Guarantee,

@@ -12,7 +12,10 @@ import type { OperationId, VersionId } from '../model.ts';
 export const BEFORE = -1;
 export const NOT_YET = 2 ** 30 - 1;
 
-/** A version's write and reads. Plain data linked by ids, so cloning only copies two maps. */
+/**
+ * One version of a register, with the write that created it and the reads that returned it. Clusters refer to each
+ * other by id, so the checker can be cloned by copying just two maps.
+ */
 export interface Cluster {
   readonly version: VersionId;
   /** Event index of the write's invocation; `BEFORE` for an initial value. */
@@ -21,9 +24,15 @@ export interface Cluster {
   write: 'open' | 'ok' | 'unknown';
   previous: VersionId | null;
   next: VersionId | null;
-  /** For a CAS, its expected version. The two are chained once the new version is observed. */
+  /**
+   * If a compare-and-set wrote this version, the version that it expected to find. Once this version has been observed,
+   * it is recorded as directly following the expected one.
+   */
   readonly expects: VersionId | null;
-  /** Id of this version's update chain (`Block`); 0 if the version is unobserved and may never have been written. */
+  /**
+   * The id of the `Block` that contains this version. A block is a chain of versions, each an update of the one before.
+   * 0 if no operation has observed this version, so its write may never have taken effect.
+   */
   block: number;
   f: number;
   fOp: OperationId;
@@ -36,7 +45,10 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /** The operation that completed first (at event `f`), and the version it observed or wrote. */
+  /**
+   * Of the operations on this chain of versions, `fOp` is the one that completed first. `fVersion` is the version that
+   * it read or wrote.
+   */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;

@@ -41,15 +41,21 @@ export interface ChangeContext {
    * earlier changes.
    */
   readonly replica: ReplicaId;
-  /** Number of replicas. Absent under a replicated log, which acts for all of them. */
+  /**
+   * The number of replicas. It is absent under a replicated log such as Raft, where a change is decided once for all
+   * replicas.
+   */
   readonly copies?: number;
   readonly id?: OperationId;
-  /** The requesting client and the content it last saw for this key, if known. */
+  /** `client` is the client that made the request. `shown` is the content that it last saw for this key, if known. */
   readonly client?: ClientId;
   readonly shown?: Content;
-  /** The replica's clock. Absent under a replicated log. */
+  /** The time on the replica's own clock. Absent if the change is applied from a replicated log, such as Raft's. */
   readonly now?: Micros;
-  /** Each other replica's last known content, or null. Set if `needsOthers`, except under a replicated log. */
+  /**
+   * The last known content of the key on each other replica, or null if unknown. It is provided only to data types that
+   * set `needsOthers`, and never under a replicated log.
+   */
   readonly others?: readonly (Content | null)[];
 }
 
@@ -72,7 +78,10 @@ export interface ModeSwitchContext {
   readonly copies: number;
   /** Time of the consistency mode switch. Equal on all replicas, so it identifies the switch. */
   readonly since: Micros;
-  /** `log`: a replicated log orders all changes. `versions`: each replica answers independently. */
+  /**
+   * How replicas agree after the switch. With `log`, a replicated log orders all changes. With `versions`, each replica
+   * answers independently.
+   */
   readonly to: AgreesBy;
 }
 
@@ -95,11 +104,11 @@ export interface Call {
   readonly stage: string;
   /** Backoff between attempts; the last pause repeats. */
   readonly pauses: readonly Micros[];
-  /** Time before the stage's first attempt. */
+  /** How long to wait before the first attempt of this call. */
   readonly delay?: Micros;
   /** If true, skip the nearest replica at first, because it has not been answering. */
   readonly elsewhere?: boolean;
-  /** Timeout after which the call is reported to the caller as unanswered. */
+  /** If no reply arrives within this time, the caller is told that the call went unanswered. */
   readonly patience?: Micros;
 }
 
@@ -129,17 +138,29 @@ export type Returned = 'yes' | 'no' | 'silent';
 
 export interface Kind {
   readonly name: string;
-  /** What the key counts, if the scenario says so. An account or a ledger without a unit holds rupees. */
+  /** The unit of the key's value, if the scenario specifies one. An account or a ledger with no unit holds rupees. */
   readonly unit?: string;
-  /** Actions that clients may request; absent means pay and add. Append only: share links use the indices. */
+  /**
+   * The operations that clients may request on this data type. If absent, they are `pay` and `add`. Add new ones only
+   * at the end, because share links refer to them by index.
+   */
   readonly acts?: readonly ActionSpec[];
   /** If set, clients may send only these requests, and no plain writes. */
   readonly only?: readonly ('pay' | 'add')[];
-  /** Returns the members of this data type to override, given the scenario's options. */
+  /**
+   * Adapts this data type to the options that a scenario gives it. Returns the fields and methods of `Kind` that should
+   * be replaced.
+   */
   readonly under?: (options: KindOptions) => Partial<Kind>;
-  /** Set if a CRDT must know what other replicas have confirmed to decide whether to refuse a change. */
+  /**
+   * Set for a CRDT that decides whether to refuse a change by looking at what the other replicas have confirmed. Its
+   * `change` function is then given their last known contents.
+   */
   readonly needsOthers?: true;
-  /** A CRDT's background change, made by each replica once a second. Returns null for no change. */
+  /**
+   * Background maintenance that each replica performs on a CRDT once a second, such as passing unused spending rights
+   * to its peers. Returns the new content, or null for no change.
+   */
   readonly tend?: (content: Content, among: ReachablePeers) => Content | null;
   /** If set, changes are queued and applied in a batch each `every` µs. `first` returns the oldest queued one. */
   readonly batches?: {
@@ -153,7 +174,10 @@ export interface Kind {
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
-  /** Called after `change` returns null: the limit that was hit. Null or absent means an insufficient balance. */
+  /**
+   * Explains a refusal: called after `change` has returned null, it returns the limit that was exceeded. If it is
+   * absent or returns null, the reason is an insufficient balance.
+   */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
    * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the
@@ -162,28 +186,43 @@ export interface Kind {
   readonly join?: (a: Content, b: Content) => Content;
   /** Converts a CRDT's content when the consistency mode switches. If absent, the content is kept as is. */
   readonly move?: (content: Content, moving: ModeSwitchContext) => Content;
-  /** Variant that keeps concurrent versions as siblings until the next write. */
+  /**
+   * A variant of this data type that keeps concurrent versions side by side (as siblings) until the next write replaces
+   * them.
+   */
   readonly siblings?: Siblings;
-  /** Variant in which the greater of two numbers wins. */
+  /** A variant of this data type that resolves two concurrent versions by keeping the greater number. */
   readonly greatest?: Siblings;
-  /** If set, a CRDT write merges with the current content instead of replacing it (it is sent as an `add`). */
+  /**
+   * Set for a CRDT that accepts plain writes. Such a write is merged into the current content as an `add`, instead of
+   * replacing it.
+   */
   readonly mergesWrites?: true;
-  /** Number of acknowledged changes provably missing from a replica whose initial content was `first`. */
+  /**
+   * Counts the acknowledged changes in `asked` that are provably missing from a replica's `content`. `first` is the
+   * key's initial content.
+   */
   readonly missing?: (
     content: Content,
     asked: readonly RequestedChange[],
     first: Content,
   ) => number;
   /**
-   * Looks up the stored result of operation `id`; null while undecided. Only data types that deduplicate their own
-   * operations define this, and they require a replicated log.
+   * Returns the result of operation `id` as stored in `content`, or null if it has none yet. Only data types that
+   * detect duplicate operations themselves define this method. They must run on a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /** Returns a change that cancels operation `id` should it arrive later; null if it has already arrived. */
+  /**
+   * Returns a change that pre-emptively cancels the operation `id`, so that it has no effect if it arrives later.
+   * Returns null if that operation has already arrived.
+   */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /** The change to record instead when the service is overloaded; null if `change` is never declined. */
+  /**
+   * Called when the service is overloaded. Returns a change that records `change` as declined, to be applied in its
+   * place. Returns null if this kind of change is never declined.
+   */
   readonly decline?: (change: Change) => Change | null;
-  /** The services that a change needs in order to complete; empty if it is already in progress. */
+  /** The other services that must be called to complete this change. Empty if operation `id` is already in progress. */
   readonly needs?: (
     content: Content,
     key: Key,
@@ -203,7 +242,10 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** Counts by replica id, sorted by id. Sparse, because under Raft the ids are terms and can be large. */
+/**
+ * Pairs of replica id and count, sorted by id. It is not an array indexed by id, because under Raft the id stands for
+ * the leader's term and can be large.
+ */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>
@@ -217,7 +259,10 @@ export function combined(a: Counts, b: Counts, combine: (a: number, b: number) =
   return [...counts].sort(([one], [other]) => one - other);
 }
 
-/** Per-replica maximum; a replica's greater count is its newer one. */
+/**
+ * Merges two sets of per-replica counts by taking the maximum for each replica. Counts only grow, so the greater one is
+ * the newer.
+ */
 export const greater = (a: Counts, b: Counts): Counts =>
   combined(a, b, (one, other) => Math.max(one, other));
 
@@ -232,7 +277,10 @@ export function takenBy(change: Change): number {
 export const actionFieldsOf = (change: Change, name: string): ChangeFields | null =>
   change.kind === 'act' && change.name === name ? change.fields : null;
 
-/** Overrides that give a data type another conflict rule, selected by the scenario's `join` option. */
+/**
+ * A variant of a data type that resolves concurrent writes differently. It must replace the `join` function and may
+ * replace other members. The scenario's `join` option selects it.
+ */
 export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
 
 export type KindOf = (key: Key) => Kind;

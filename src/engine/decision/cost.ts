@@ -1,4 +1,7 @@
-/** Estimates costs in rupees: real request rates × measured outcomes per request × a price per outcome. */
+/**
+ * Estimates costs in rupees by multiplying three factors: the real system's request rate, how often an outcome occurs
+ * per request in the simulation, and the price of that outcome.
+ */
 import { sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
@@ -11,7 +14,10 @@ export interface OutcomeCosts {
   readonly late: number;
 }
 
-/** The cost of one hour of a failure, given one consistency level's results under it (`cell`). */
+/**
+ * Estimates the money lost during one hour of a failure. `cell` holds the results of simulating that failure at one
+ * consistency level.
+ */
 export function hourCostOf(
   { sites, prices, data }: DecisionInput,
   cell: CellSummary,
@@ -37,7 +43,10 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: number;
-  /** Yearly hours of data centre isolation at which this consistency level costs as much as `against`. */
+  /**
+   * The break-even point: how many hours per year a data centre must be cut off for this consistency level to cost the
+   * same as the level that it is compared with (`against`).
+   */
   readonly breakEven: Crossing | null;
 }
 

@@ -23,18 +23,27 @@ export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
-/** Assumed yearly hours of each failure. Partitions (`off`, `apart`) total two or three 10-minute incidents a month. */
+/**
+ * The assumed hours per year of each kind of failure. The two kinds of partition, `off` and `apart`, add up to 5 hours,
+ * or two to three 10-minute incidents a month.
+ */
 export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
 export const HOURS_A_YEAR = 8760;
 
-/** Cost inputs, in rupees unless named otherwise. All are assumed except `latePenalty` (Reserve Bank of India). */
+/**
+ * Default inputs for the cost estimate, in rupees unless the name gives another unit. All are assumptions, except
+ * `latePenalty`, which the Reserve Bank of India sets.
+ */
 export const DEFAULT_PRICES = {
   margin: 2,
   neverReturnPercent: 50,
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /** Percentage of real traffic on contended keys. Only this part is assumed to lose writes as simulated. */
+  /**
+   * The percentage of real traffic that goes to contended keys. The simulated rate of lost writes is assumed to apply
+   * only to this part of the traffic.
+   */
   busyKeysPercent: 0.1,
   /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
@@ -45,7 +54,10 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /** Maximum replicas plus data centres: each becomes a site, and a scenario allows 64 sites. */
+  /**
+   * Maximum total number of replicas and data centres. Each of them becomes one site in the generated scenario, and a
+   * scenario can have at most 64 sites.
+   */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,
@@ -85,8 +97,8 @@ export interface DecisionInput {
 }
 
 /**
- * `DecisionInput` as written in a file. A round-trip time may be null if the reverse direction is given, or be left to
- * be estimated.
+ * `DecisionInput` as written in a file. There, a round-trip time may also be null, if the time for the reverse
+ * direction is given, or 'estimate', to have it estimated.
  */
 export interface DecisionFile extends Omit<DecisionInput, 'roundTripsMs'> {
   readonly version: 1;
@@ -109,7 +121,7 @@ export const DEFAULT_DECISION = {
   ],
   levels: DECISION_LEVELS.slice(0, 4),
   allPairs: false,
-  // 2,500 requests a second at 50% utilization is a service time of 200 µs.
+  // Each machine handles 2,500 requests a second while 50% busy, which implies 200 µs of work per request.
   machine: { rate: 2500, busyPercent: 50 },
   hours: DEFAULT_HOURS,
   prices: DEFAULT_PRICES,

@@ -20,7 +20,10 @@ const FROM = 3 * SECOND;
 const TO = 7 * SECOND;
 /** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
 const LOOK_EVERY: Micros = 1999;
-/** At this utilization or more, late replies are blamed on an overloaded machine, not on the simulator. */
+/**
+ * A machine this busy (80%) or more counts as overloaded. Below that, missed deadlines may only mean that too few
+ * clients were simulated, in which case the measurement is discarded.
+ */
 const SATURATED = 0.8;
 
 export interface LoadPoint {
@@ -40,7 +43,8 @@ export interface LoadPoint {
 function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number): LoadPoint | null {
   const { sites, deadline } = decision;
   const total = sumBy(sites, ({ rate }) => rate);
-  // Spread the load over as many clients as allowed: a few clients would send it in bursts.
+  // Spread the offered load over as many clients as the limit allows, because with only a few clients the requests
+  // would arrive in bursts.
   const room = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
   const spare = room - sumBy(sites, ({ replicas }) => replicas);
   const traffic = sites.map(({ rate, replicas }) => {
@@ -63,7 +67,8 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // Requests abandoned early to send the next one: an artefact of simulating too few clients.
+  // Requests that a client abandoned before the deadline in order to send its next one. They show that too few clients
+  // were simulated, not that the system is overloaded.
   const cutShort = sent.filter(
     (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
   );

@@ -18,7 +18,10 @@ import type { Intervention, Run } from '../scenario/types.ts';
 import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
-  /** Read latencies from SETTLED_AT until the failure ends; Infinity if unanswered. */
+  /**
+   * The latency of each read in ms, or Infinity for an unanswered one. Covers the time between `SETTLED_AT`, when
+   * failover is complete, and the end of the simulated failure.
+   */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** The longest time from an unanswered request to the next one that was answered. */
@@ -49,10 +52,16 @@ export interface GridTask {
 
 const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
-/** Counts messages and records what each write read. `clone` just resets it, since clones run one at a time. */
+/**
+ * Counts messages and records which version each write read. `clone` resets and returns this same object, which is safe
+ * because the cloned simulations run one at a time.
+ */
 class Tally implements Observer {
   messages = 0;
-  /** For each replicated write, the version it read. The history records that only for acknowledged writes. */
+  /**
+   * Maps each replicated write to the version that it was based on. This is tracked here because the history has that
+   * information only for acknowledged writes.
+   */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {
@@ -72,7 +81,10 @@ class Tally implements Observer {
 /** The lost writes: acknowledged writes from which no replica's final version descends. */
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
-  /** By key: the time before which the final version's ancestry is unknown, so no write can be proven lost. */
+  /**
+   * For each key, the time before which the chain of writes leading to its final version cannot be traced. An earlier
+   * write may be part of that chain, so it is not counted as lost.
+   */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {
     for (const { slot } of simulation.replicas) {

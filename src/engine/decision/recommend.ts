@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * Unavailability that a rival consistency level must beat: 80% of `hourly`, less a minute a year. Smaller gains count
- * as ties, since the inputs are only assumptions.
+ * The unavailability that another consistency level must get below to count as better than `hourly`: 20 % lower, and a
+ * further minute per year. Smaller gains count as ties, because the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -16,13 +16,21 @@ const toBeat = (hourly: Hourly): Hourly =>
 
 export interface Standing {
   readonly level: DecisionLevel;
-  /** Why the level was ruled out, or null. `too-slow`: a data centre misses over half its deadlines with no failure. */
+  /**
+   * Why this consistency level was ruled out, or null if it was not. `too-slow` means that, even without any failure,
+   * over half of some data centre's requests miss their deadline.
+   */
   readonly struck: 'breaks' | 'not-guaranteed' | 'too-slow' | null;
-  /** Number of runs of this consistency level. The following fields are totals over them. */
+  /**
+   * Number of runs simulated with this consistency level. `lostWrites` and `doubledWrites` are totals over these runs.
+   */
   readonly runs: number;
   readonly lostWrites: number;
   readonly doubledWrites: number;
-  /** Share of requests unanswered in the worst data centre, by kind of failure, and the yearly downtime. */
+  /**
+   * `unanswered` is the share of requests that get no answer in the worst-hit data centre, for each kind of failure.
+   * `downHours` is the resulting downtime per year.
+   */
   readonly unanswered: Hourly;
   readonly downHours: number;
   /** The p99 write latency of the slowest data centre when there is no failure. */
@@ -33,13 +41,22 @@ export interface Recommendation {
   /** Each consistency level's assessment, in the order of the grid's rows. */
   readonly standings: readonly Standing[];
   readonly chosen: Standing | null;
-  /** True if latency decided between equally available levels. */
+  /** True if several consistency levels were equally available, and the recommended one was chosen for its latency. */
   readonly byLatency: boolean;
-  /** The level that would win after the smallest change to the assumed yearly hours of one failure. */
+  /**
+   * The consistency level that would be recommended instead if one assumption changed: the hours per year that one kind
+   * of failure lasts. The smallest such change is used. Null if there is none.
+   */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
-  /** The most available consistency level that was ruled out, if it is more available than the chosen one. */
+  /**
+   * The best of the rejected consistency levels, by availability. Null unless it is more available than the recommended
+   * level.
+   */
   readonly forgone: Standing | null;
-  /** If no consistency level qualifies, the two with the fewest lost writes and double spends. */
+  /**
+   * If no consistency level meets the requirements, holds the two levels that come closest: those with the fewest lost
+   * writes and double spends.
+   */
   readonly nearest: readonly Standing[];
 }
 
@@ -87,7 +104,8 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // Ties in availability go to the lower latency, so only the slower level must win by a margin.
+      // If two consistency levels are about equally available, the one with the lower latency wins. So only the slower
+      // of the two must beat the other's availability by a margin (`toBeat`).
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

@@ -1,4 +1,7 @@
-/** Builds each consistency level's scenario. A data centre is a hub site for clients, plus a site per replica. */
+/**
+ * Builds the scenario that is simulated for each consistency level. Each data centre is modelled as one hub site, where
+ * its clients are, plus one site for each of its replicas.
+ */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
@@ -28,7 +31,10 @@ const constant = (ms: number): LatencySpec => ({
   micros: Math.max(1, Math.round(ms * 1000)),
 });
 
-/** Converts the data centres to sites. Ids are sanitised and shortened, so that two fit in a link's id. */
+/**
+ * Converts the user's data centres to sites. Each site id is the name, sanitised and shortened, because a link's id
+ * joins two site ids and has a length limit.
+ */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   let abroad = 0;
@@ -54,8 +60,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // A round trip between two replicas crosses replica-to-hub links four times, so each link gets a quarter of the
-  // shortest round trip (0 counts as 0.1 ms).
+  // Replicas reach each other through their site's hub, so a round trip crosses four replica-to-hub links. Each such
+  // link therefore gets a quarter of the site's shortest round trip. A local round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -71,7 +77,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Give all links equal `latency` so that routing takes no detours; the real delays go in `classes`.
+    // Routing picks paths by `latency`, so give all links the same value, which makes the direct link always the
+    // shortest route. The real delay is set for each class of message, in `classes`.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -116,7 +123,10 @@ export interface Traffic {
 export const rateOf = (traffic: readonly Traffic[]): number =>
   sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
 
-/** Scales the real traffic down in proportion. Volume affects no outcome, as these runs have no service time. */
+/**
+ * Scales the user's request rates down, keeping the proportions between sites. This does not change the results,
+ * because replicas in these runs take no time to process a request.
+ */
 export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
   const active = sites.filter(({ rate }) => rate > 0).length;
   const scale = Math.min(1, (MEAN_RATE_MAX * active) / sumBy(sites, ({ rate }) => rate));
@@ -161,7 +171,10 @@ export interface RunShape {
   readonly end?: Micros;
 }
 
-/** Builds a failure-free run of one consistency level, with seed 1. Its first sites are the data centres, in order. */
+/**
+ * Builds a run without failures, with seed 1, that uses the consistency level `level`. The scenario's `sites` list
+ * begins with the data centres of `decision`, in the same order.
+ */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;

@@ -1,6 +1,6 @@
 /**
- * Computes a metric's yearly total from its hourly rate without failures and under each kind of failure. The total is
- * linear in the hours of failure.
+ * Computes a metric's total over a year. The inputs are its hourly rate in normal operation and under each kind of
+ * failure, each weighted by the hours per year spent in that state.
  */
 import type { FailureKind } from '../scenario/failures.ts';
 import { HOURS_A_YEAR, sumBy } from './decision.ts';
@@ -12,8 +12,8 @@ export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm'
 export type Hourly = Readonly<Record<FailureKind, number>>;
 
 /**
- * Averages a metric over the grid's columns for each kind of failure. A kind that was not simulated gets the
- * failure-free value.
+ * Averages a metric (`figure`) for each kind of failure. `row` holds one result per simulated failure, in the order of
+ * `columns`. A kind that was not simulated gets the value of the run without failures.
  */
 export function hourlyOf(
   { columns }: GridPlan,
@@ -34,8 +34,8 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /**
- * A break-even point: the rival consistency level has the lower yearly total above (if `more`) or below these `hours`
- * of the failure.
+ * A break-even point between two consistency levels: their yearly costs are equal when failures of this `kind` last
+ * `hours` per year. The rival level is cheaper above that if `more` is true, and below it otherwise.
  */
 export interface Crossing {
   readonly kind: TroubleKind;
@@ -43,7 +43,10 @@ export interface Crossing {
   readonly more: boolean;
 }
 
-/** The yearly hours of one kind of failure at which two yearly totals are equal; null if there are none. */
+/**
+ * The break-even point of two options: how many hours a year the failure `kind` must last for their yearly costs to be
+ * equal. Null if no possible number of hours makes them equal.
+ */
 export function breakEvenOf(
   own: Hourly,
   rival: Hourly,

@@ -22,7 +22,10 @@ const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/** A log line that repeats may still merge into. Mutable for speed; the immutable line is built on read. */
+/**
+ * An event log line that is still open: repeats of the same event are merged into it. It is mutable for speed, and an
+ * immutable line is built from it when the log is read.
+ */
 interface Entry {
   /** Copy-on-write token of the log that owns this entry. Any other log must copy it before writing. */
   readonly pen: object;
@@ -32,9 +35,15 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /** Operation ids for this line, with 0 for each that the user did not issue. Empty if the user issued none. */
+  /**
+   * The ids of the operations that this log line is about. The id of an operation that the user did not issue is
+   * replaced by 0. The list is empty if the user issued none of them.
+   */
   readonly hands: readonly OperationId[];
-  /** The latest occurrence, and the history's event count at that time. */
+  /**
+   * `happening` is the latest of the events merged into this log entry. `events` is the length of the operation history
+   * when it happened.
+   */
   happening: Happening;
   events: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -43,7 +52,10 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** Kept out of `manualIdsIn`, where this closure would make V8 allocate on every call. */
+/**
+ * This is a separate function for speed. If its closure were inside `manualIdsIn`, V8 would allocate memory on every
+ * call of that function.
+ */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -117,7 +129,8 @@ export class EventLog implements Observer {
   died({ id, death, messageClass, from, to, serves }: Flight): void {
     if (!death || id === this.dropped) return;
     const { why, fibre, at } = death;
-    // Attribute lost background messages, such as heartbeats, to no replica, so that they share one log line.
+    // A lost message that serves no client operation (`serves === 0`), such as a heartbeat, is attributed to no
+    // replica. All such losses then fold into one log line.
     const slot = serves === 0 ? NOWHERE : from >= 0 ? from : to;
     this.add(at, slot, { kind: 'died', why, fibre, messageClass, from, to, serves });
     this.report(at);
@@ -233,7 +246,10 @@ export class EventLog implements Observer {
     return NOTHING;
   }
 
-  /** Returns a writable entry that this event repeats, or null if the event needs a new line. */
+  /**
+   * Finds a recent log entry of which this event is a repeat, and returns it ready to be modified. Returns null if the
+   * event needs an entry of its own.
+   */
   private repeated(
     now: Micros,
     topic: number,
@@ -257,8 +273,8 @@ export class EventLog implements Observer {
   }
 
   /**
-   * Whether an event may merge into an earlier log line. Quorum rounds and commits get their own lines, unless
-   * generated traffic would flood the log with them.
+   * True if the event may be merged into an earlier line of the log. The start of a quorum round and a commit each get
+   * a new line, unless the run has generated traffic, which would flood the log with them.
    */
   private mayFold(happening: Happening): boolean {
     const { kind } = happening;

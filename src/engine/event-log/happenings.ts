@@ -92,13 +92,19 @@ type OwnRecord = OperationRecord | undefined;
 
 export interface LogPolicy<H = Happening> {
   /**
-   * Whether a repeat of the event at the same replica merges into the previous log line; absent means always. The
-   * user's operations never merge with generated traffic.
+   * Decides whether a repeat of this event at the same replica is merged into the previous log line. If absent, repeats
+   * are merged. Events of the user's operations are never merged with those of background traffic.
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
-  /** The operations that the line mentions. Id 0 (the initial version) mentions none. */
+  /**
+   * Returns the ids of the operations that this event's log line mentions. An id of 0 stands for the initial version
+   * and is not an operation.
+   */
   readonly names?: (happening: H) => readonly OperationId[];
-  /** The values to add to the log line's `all` list when this event merges into it. */
+  /**
+   * Several events can merge into one log line, whose `all` field lists the links or replicas involved. This returns
+   * the indices that this event adds to that list.
+   */
   readonly lists?: (happening: H) => readonly number[];
   /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
@@ -146,7 +152,8 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // Do not merge clients' entries with the internal ones (negative ids) that replicas append after a mode switch.
+  // Client entries (`id` >= 0) and internal entries (`id` < 0) never share one line of the event log. Replicas append
+  // the internal entries after a mode switch.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },
@@ -229,7 +236,10 @@ const LOG_POLICIES: {
 
 export type NumberedLogPolicy = LogPolicy & { readonly number: number };
 
-/** Log policies by event kind, all with one object shape for speed, since every event reads one. */
+/**
+ * For each kind of event, the rules for how the event log records and merges it. They are looked up for every event, so
+ * all are given the same object shape, which V8 reads faster.
+ */
 const BY_KIND = /* @__PURE__ */ byKind();
 
 function byKind(): ReadonlyMap<string, NumberedLogPolicy> {

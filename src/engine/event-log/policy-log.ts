@@ -7,7 +7,10 @@ import type { PolicyNote } from '../protocol/policy/notes.ts';
 export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
   readonly time: Micros;
   readonly slot: Slot;
-  /** The signals that caused the rule change. Null if it was caused by a crash or a protocol switch. */
+  /**
+   * The measurements that made the replica change its policy rule. Null if the rule changed because of a crash or a
+   * protocol switch.
+   */
   readonly seen: PolicyNote['seen'] | null;
 }
 

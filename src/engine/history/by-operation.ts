@@ -1,7 +1,7 @@
 /**
- * A copy-on-write map keyed by operation (or version) id. It is stored in tiles, each covering a few consecutive
- * operations of a few clients. Clients advance at a similar pace, so recent operations share a few tiles, which
- * stay in the CPU cache and are the only ones copied after a clone.
+ * A copy-on-write map keyed by operation (or version) id, stored in tiles of a few clients by a few operations. Clients
+ * advance at a similar pace, so only a few tiles are in use: they stay in the CPU cache, and only they are copied after
+ * a clone.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';
@@ -20,7 +20,10 @@ const placeOf = (client: number, ordinal: number): number =>
   ((ordinal & ((1 << ORDINAL_BITS) - 1)) << CLIENT_BITS) | (client & ((1 << CLIENT_BITS) - 1));
 
 export class ByOperation<T> {
-  /** Tiles of entries, by client and then by operation number. Client indices are offset by 1 to allow for -1. */
+  /**
+   * The entries, in a grid of fixed-size blocks (tiles) indexed by client and then by operation number. Client ids are
+   * shifted up by 1, because the initial version has client id -1.
+   */
   private rows: (Tile<T> | undefined)[][] = [];
   private pen = {};
 

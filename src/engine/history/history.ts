@@ -40,7 +40,7 @@ export interface OperationRecord {
   readonly why?: Why | undefined;
   readonly finishedIndex: number;
   readonly finishedAt: Micros;
-  /** Version seen (reads, updates, declined updates). */
+  /** The version of the key that the operation read. Set for reads and for updates, including declined ones. */
   readonly seen?: Value | undefined;
   readonly data?: number | undefined;
   readonly reply?: Reply | undefined;
@@ -53,7 +53,10 @@ export interface HistoryEvent {
   readonly process: number;
   readonly service: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  /** In a completion event, a declined update is an ok `read`, and a declined CAS is a `fail` (`mismatch`). */
+  /**
+   * The operation's type. When an update is declined, its completion event is recorded as a successful `read`. A
+   * declined compare-and-set is recorded as a `fail` with the reason `mismatch`.
+   */
   readonly f: 'read' | 'write' | 'update' | 'cas';
   readonly key: Key;
   readonly operation: OperationId;

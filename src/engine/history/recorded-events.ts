@@ -1,4 +1,7 @@
-/** Converts a run's operations to the `update-register` model, which files and the offline checker use. */
+/**
+ * Converts a simulated run's operations to history events of the `update-register` model. That is the form used by
+ * exported history files and by the offline checker.
+ */
 import type { OperationRecord } from './history.ts';
 import type { RecordedEvent } from './recorded.ts';
 
@@ -21,7 +24,8 @@ export function recordedEventsOf(
     const value = isRead ? seen!.id : f === 'update' ? [seen!.id, record.id] : made;
     return [invoke, { process, type: 'ok', f, value, key }];
   }
-  // A decline without a version (a mismatched cas) had no effect, so it is exported as a failure.
+  // Only an unknown outcome is exported as `info`. Anything else that gets here had no effect, such as a
+  // compare-and-set whose expected value did not match, so it is exported as `fail`.
   const type = outcome === 'unknown' ? 'info' : 'fail';
   return [invoke, { process, type, f, value: asked, key }];
 }

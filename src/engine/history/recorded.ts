@@ -20,16 +20,22 @@ export type RecordedModel =
   | 'bank'
   | 'set'
   | 'counter'
-  /** These guarantee only convergence, like Maelstrom's sets, broadcast and counters. */
+  /** The two `eventual-` models guarantee only convergence, like Maelstrom's set, broadcast and counter workloads. */
   | 'eventual-set'
   | 'eventual-counter'
-  /** Simulated histories of CRDTs and payments. They are not registers, so linearizability is not checked. */
+  /**
+   * The model of an exported simulation of CRDTs or multi-step payments. Such data is not a register, so the history is
+   * not checked for linearizability.
+   */
   | 'unchecked'
   /** The model name that earlier releases used when exporting CRDT histories. */
   | 'merging';
 
 export interface RecordedEvent {
-  /** A process has at most one open operation, and its name is not reused after an `info`. */
+  /**
+   * The process (client) that made the operation. It has at most one operation open at a time, and makes no more after
+   * an `info` event (unknown outcome).
+   */
   readonly process: number | string;
   /** `info` means an unknown outcome: the operation may take effect at any later time, or never. */
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
@@ -71,10 +77,15 @@ export interface RecordedOperation {
   readonly process: number | string;
   readonly f: string;
   readonly key: string | null;
-  /** The values of the invocation and of the completion (null if there is none). */
+  /**
+   * `asked` is the value in the operation's invocation event. `answered` is the value in its completion event, or null
+   * if it has none.
+   */
   readonly asked: unknown;
   readonly answered: unknown;
-  /** An operation that never completed is `info`. */
+  /**
+   * The outcome, in Jepsen's terms. `info` means that it is unknown, which includes an operation that never completed.
+   */
   readonly type: 'ok' | 'fail' | 'info';
   /** Indices of the invocation and completion events. `end` is Infinity if the outcome is unknown. */
   readonly call: number;

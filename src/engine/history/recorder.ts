@@ -209,7 +209,8 @@ function typeOf({ id, op, outcome, seen }: OperationRecord): HistoryEvent['type'
     case 'ok':
       return 'ok';
     case 'declined':
-      // A declined CAS, or a refusal without a version, gives the checker no information.
+      // A declined update is recorded as `ok`, because it shows which version it read. A declined CAS, or a decline
+      // without a version, tells the checker nothing, so it is recorded as `fail`.
       return op.f === 'cas' || seen === undefined ? 'fail' : 'ok';
     case 'failed':
       return 'fail';

@@ -1,6 +1,6 @@
 /**
- * Sends a replica's calls to other services. Their target, delay and loss are independent of other traffic, so all
- * consistency modes see the same network.
+ * Builds the messages for a replica's calls to other services. A call's target, delay and loss do not depend on other
+ * traffic, so a call meets the same network conditions in every consistency mode.
  */
 import { STEPS, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';
@@ -22,7 +22,10 @@ export type CallsFor = (all: readonly Replica[]) => Calls;
 
 const CALL = hashText('call');
 
-/** `replicasFrom` lists a service's replicas in the order in which the caller tries them. */
+/**
+ * Creates the function that builds a request from one service to another. `replicasFrom` lists the called service's
+ * replicas in the order in which successive attempts try them.
+ */
 export const callsBy =
   (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallsFor =>
   (all) =>

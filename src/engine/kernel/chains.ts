@@ -4,7 +4,7 @@ import { hashText, mixHash } from './random.ts';
 import type { Endpoint, Flight, Slot } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/** Builds a run-wide unique id for one step of a replica (its handling of one input). */
+/** Builds the id of one step, which is one replica's handling of one input. The id is unique within the run. */
 const nameOfStep = (at: Endpoint, cause: number, depth: number, index: number): string =>
   `${at} ${cause} ${depth} ${index}`;
 
@@ -31,7 +31,10 @@ export type ChainOrigin =
 
 const BOOT = 'boot';
 
-/** Decodes a `cause` id into a client attempt, timer or boot. Timer names are hashed, so it tries all `timers`. */
+/**
+ * Decodes a message's `cause` id into what started its causal chain: a client's request attempt, a timer or a replica's
+ * boot. The id holds only a hash of a timer's name, so each name in `timers` is tried.
+ */
 export function beginningOf(
   cause: number,
   timers: readonly string[],

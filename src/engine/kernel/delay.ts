@@ -40,7 +40,10 @@ function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): 
   return sampleMixture(delay.parts, draw);
 }
 
-/** `draw` picks a part by weight, and is then rescaled to [0, 1) to sample that part. */
+/**
+ * Samples a weighted mixture of delay distributions with one random number. `draw` first selects a distribution by
+ * weight, and is then rescaled to [0, 1) to sample it.
+ */
 function sampleMixture(
   parts: readonly { readonly weight: number; readonly of: Delay }[],
   draw: number,

@@ -13,7 +13,10 @@ import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 
-/** Maximum backlog of a paused host. A minute of heartbeats among five replicas is 2,400 messages. */
+/**
+ * Maximum number of inputs that may wait for a paused host. For scale, a minute of heartbeats among five replicas is
+ * 2,400 messages.
+ */
 export const BACKLOG_MAX = 4096;
 
 /** A timer that expired while its host was paused: its index and the deadline it had. */
@@ -43,7 +46,10 @@ export class DeliveryFilter {
       ) ?? Array.from({ length: hosts }, () => []);
   }
 
-  /** True if the message can be delivered now; otherwise drops or queues it. `from` is a host, or -1. */
+  /**
+   * Returns true if the message can be delivered now. If not, this method drops or queues it. `from` is the index of
+   * the sending host, or -1 if the sender is not a host.
+   */
   admits(transit: Transit, from: number, replica: Replica): boolean {
     const { pairs } = this;
     if (from >= 0 && pairs.any) {

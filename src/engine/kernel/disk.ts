@@ -1,7 +1,6 @@
 /**
- * A host's disk, with group commit. One sync runs at a time and covers everything appended before it began. With a
- * periodic commit log, records request a sync only after the replica's sync interval. Simplification: any sync
- * that happens sooner includes them too.
+ * A host's disk with group commit: one sync runs at a time and covers all earlier appends. With a periodic commit log,
+ * a record requests a sync only after the sync interval; as a simplification, any sooner sync covers it too.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';
@@ -36,7 +35,8 @@ export class Disk {
 
   /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
   begin(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
-    // Check for a running sync first: it must take its full time even if the slow-disk fault has since ended.
+    // Do nothing if a sync is already running. Check this before `takesNoTime`, because a sync that began during a
+    // slow-disk fault must take its full time even if the fault has ended.
     if (this.endsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);

@@ -33,7 +33,10 @@ export interface HostPort {
   syncsAtOnce(replica: Replica): boolean;
 }
 
-/** Added to the ordinals of messages sent after a disk sync, so that they differ from those sent before it. */
+/**
+ * The messages that a replica sends in one step are numbered from 0. Those sent after a disk sync are numbered from
+ * this value instead, so that the two sets of numbers do not collide.
+ */
 const AFTER_SYNC = 2 ** 16;
 
 export class Effects implements Out<ProtocolTypes> {
@@ -47,7 +50,10 @@ export class Effects implements Out<ProtocolTypes> {
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /** Bit mask of the replicas (index modulo 16) already sent to while handling the current input. */
+  /**
+   * A bit mask of the replicas to which a message has already been sent while handling the current input. A replica's
+   * bit is its index modulo 16.
+   */
   private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
@@ -113,14 +119,20 @@ export class Effects implements Out<ProtocolTypes> {
     this.list[this.count++] = transit;
   }
 
-  /** Records a send to replica `slot`. False means it is certainly the first one for the current input. */
+  /**
+   * Notes that a message is being sent to replica `slot`. Returns false if it is certainly the first one to that
+   * replica for the current input. True means only "maybe not", since slots share 16 bits.
+   */
   private mark(slot: number): boolean {
     const before = this.written;
     this.written |= 1 << (slot & 15);
     return this.written === before;
   }
 
-  /** The next message's ordinal among those with the same target and class sent for the current input. */
+  /**
+   * Returns the sequence number for the next message of this class to `to`. The numbering counts only the messages sent
+   * while handling the current input.
+   */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.count; i++) {

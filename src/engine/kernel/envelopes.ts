@@ -45,7 +45,10 @@ export function messageTo(
   );
 }
 
-/** Builds a request from a client or a calling service, to be sent once the journal is synced up to `after`. */
+/**
+ * Builds the message that carries a request from a client or a calling service. It is sent only once the sender's
+ * journal is on disk up to the position `after`.
+ */
 export function requestTo(
   to: Replica,
   from: Endpoint,

@@ -1,7 +1,6 @@
 /**
- * Priority queue of events, ordered by (time, insertion order): a 4-ary heap over typed arrays. Both parts are packed
- * into one double, so sequence numbers are reassigned when they run out, and events over 2.4 h ahead wait in a separate
- * list.
+ * Priority queue of events (a 4-ary heap in typed arrays), ordered by time, then insertion order. Both must fit in one
+ * double, so events are renumbered when sequence numbers run out, and those over 2.4 h ahead wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 
@@ -12,11 +11,15 @@ const HORIZON: Micros = 2 ** 33;
 const ROOT = 3;
 
 export class EventQueue {
-  // Slots past the last event hold Infinity, so that a parent can always compare four children.
+  // The keys of a 4-ary min-heap. Unused slots hold Infinity, so that the code can always compare all four children of
+  // a node without a bounds check.
   private keys = new Float64Array(64).fill(Infinity);
   private values = new Int32Array(64);
   private end = ROOT;
-  /** True if the root was popped. The next push fills the hole, which saves moving the last event. */
+  /**
+   * True if the heap's root was popped and its slot is still empty. The next push fills that slot, which saves the
+   * usual step of moving the last event to the root.
+   */
   private vacant = false;
   private base: Micros = 0;
   private sequence = 0;
@@ -156,7 +159,7 @@ export class EventQueue {
     for (let i = 0; i < count; i++) {
       rank = i > 0 && ticks[i] === ticks[i - 1] ? rank + 1 : 0;
       if (rank + 1 >= SEQUENCES) throw new RangeError('too many events at one microsecond');
-      // A sorted array is a valid heap.
+      // The events are written back in sorted order. A sorted array is already a valid heap, so no sifting is needed.
       this.keys[ROOT + i] = ticks[i]! * SEQUENCES + rank;
       this.values[ROOT + i] = order[i]!;
       this.sequence = Math.max(this.sequence, rank + 1);

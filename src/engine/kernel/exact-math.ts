@@ -3,7 +3,8 @@
  * functions are implementation-defined and differ between browsers. Relative error is below 1e-15 for ln and exp.
  */
 
-// ln 2 in two parts: the first has 21 trailing zero bits, so that its product with an exponent is exact.
+// ln 2 is split into `LN2_HIGH + LN2_LOW`. The high part ends in 21 zero bits, so multiplying it by an integer exponent
+// causes no rounding error.
 const LN2_HIGH = 0.6931471803691238;
 const LN2_LOW = 1.9082149292705877e-10;
 

@@ -19,7 +19,10 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** Cap on all queued inputs, used when the queue's own `bound` limits only requests. */
+/**
+ * Limit on queued inputs of all kinds. It applies when a queue's own `bound` counts only client requests, so that other
+ * messages cannot pile up without limit.
+ */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {

@@ -39,7 +39,8 @@ export class InFlight {
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.rows, this.deaths]) {
-      // Each `row` of lost messages is in time order, so skip it if its last loss is too old.
+      // Each `row` is a list of lost messages in order of loss time. If even its last loss is before `since`, the whole
+      // list can be skipped.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
     }

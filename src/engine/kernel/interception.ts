@@ -54,9 +54,15 @@ export class Interception {
   /** Times of interventions whose target message does not exist. */
   private missed: readonly Micros[];
   private doubled: number;
-  /** For duplicated messages that must take effect only once: message id to the original's id. */
+  /**
+   * Maps the id of a duplicated message to the id of its original. It covers only messages that must take effect once,
+   * however many copies arrive.
+   */
   private readonly same: Map<number, number>;
-  /** Ids of originals for which one copy has been delivered. */
+  /**
+   * Ids of the duplicated messages of which one copy has already been delivered, so that further copies do not take
+   * effect.
+   */
   private readonly letIn: Set<number>;
 
   constructor(port: InterceptionPort, original?: Interception) {
@@ -88,7 +94,10 @@ export class Interception {
     return this.stopped.size + this.awaited.length + this.missed.length > 0;
   }
 
-  /** Times of interventions that found no message and never will. */
+  /**
+   * The times of the interventions, such as dropping a message, whose target message was not found and can no longer be
+   * sent.
+   */
   get inVain(): readonly Micros[] {
     const gone = this.awaited.filter(({ serves }) => this.port.clients.isOver(serves));
     return [...this.missed, ...gone.map(({ at }) => at)];
@@ -109,7 +118,8 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // The message is gone. Ignore an automatic release (`isOwn`), which could cancel a later hold by mistake.
+    // The target message is not in flight. Do nothing if this is the automatic release at the end of a timed hold
+    // (`isOwn`), because it could cancel a later hold by mistake.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // Cancel any pending hold for this message.
@@ -161,7 +171,8 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // Remove the message now if no queued event would do so later, as when it awaited in-order delivery.
+    // Normally a queued event removes a dropped message from the in-flight list. Remove it now if it has no such event,
+    // e.g. because it was waiting for an earlier message on its connection.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -183,12 +194,14 @@ export class Interception {
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
-    // If the message is already waiting (a fault or a paused host), move it to the user's held messages.
+    // If the message is already waiting for another reason (a fault or a paused host), take it out of that queue and
+    // add it to the messages that the user is holding back.
     if (this.takeOut(transit)) this.wait(transit);
   }
 
   private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
-    // Ignore a stale scheduled release: the message may have been released and held again.
+    // `isOwn` marks the automatic release at the end of a timed hold. Ignore it if that hold is no longer in force: the
+    // message may have been released early and then held again.
     if (isOwn && this.stopped.get(transit.id) !== at) return;
     this.stopped = new Map([...this.stopped].filter(([id]) => id !== transit.id));
     if (!this.takeOut(transit)) return;
@@ -197,7 +210,10 @@ export class Interception {
     if (!this.isRepeat(transit) && !this.manualReply.takes(transit)) this.port.arrive(transit);
   }
 
-  /** True if a copy of this message was already delivered. The repeat counts as delivered but has no effect. */
+  /**
+   * True if this message is a duplicate and another copy of it has already been delivered. The duplicate is then
+   * recorded as delivered, but its receiver does not process it.
+   */
   private isRepeat(transit: Transit): boolean {
     const first = this.same.get(transit.id);
     if (first === undefined) return false;

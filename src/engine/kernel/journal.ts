@@ -17,7 +17,8 @@ export class Journal {
   }
 
   push(record: JournalRecord): void {
-    // Another clone has appended past this journal's end, so copy before writing.
+    // Clones share the `records` array. If another clone has already appended to it, copy this journal's part before
+    // writing.
     if (this.records.length !== this.length) this.records = this.slice();
     this.records.push(record);
     this.length++;

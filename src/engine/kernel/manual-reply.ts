@@ -52,7 +52,10 @@ export class ManualReply {
     return true;
   }
 
-  /** Builds the user's reply with the value `tells`, reusing a version with that value, since checkers compare ids. */
+  /**
+   * Builds the reply for when the user answers a request by hand with the value `tells` (null refuses it). It reuses an
+   * existing version with that value if there is one, because the checkers compare version ids.
+   */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };
     const held = [receiver, ...this.port.replicas]
@@ -63,7 +66,10 @@ export class ManualReply {
     return { outcome: 'ok', seen, answeredBy: [receiver.id] };
   }
 
-  /** The newest version with the given value that any client of the same service has seen or written. */
+  /**
+   * Returns the latest version of `key` whose value is `tells`, among those that clients have read or written. Searches
+   * only the service to which the operation `asking` was sent.
+   */
   private known(asking: OperationId, key: Key, tells: number): Value | undefined {
     const records = this.port.clients.history?.records ?? [];
     const service = records.findLast(({ id }) => id === asking)?.service;

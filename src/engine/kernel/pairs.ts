@@ -1,4 +1,7 @@
-/** Block and hold faults between ordered pairs of hosts. They apply when a message arrives, not in transit. */
+/**
+ * Faults that drop (`block`) or queue (`hold`) the messages from one host to another. They take effect when a message
+ * arrives, not while it is in transit.
+ */
 
 export type HostPair = readonly [from: number, to: number];
 /** `block` drops arriving messages. `hold` queues them until the pair is released. */

@@ -52,7 +52,7 @@ export interface Flight {
   /** The client operation that this message serves; 0 for background traffic. */
   readonly serves: OperationId;
   readonly carries: readonly VersionId[];
-  /** The client operation or timer that started the causal chain, and the message's depth in that chain. */
+  /** Identifies the client request or timer that started the chain of messages to which this message belongs. */
   readonly cause: number;
   readonly depth: number;
   readonly sentAt: Micros;
@@ -71,7 +71,10 @@ export interface Flight {
 }
 
 export interface ClientPort {
-  /** The operations recorded so far, used to pick a version when the user replies in a replica's place. */
+  /**
+   * The operations recorded so far. When the user answers a request by hand in place of a replica, they are searched
+   * for the version that the answer should carry.
+   */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;
@@ -84,7 +87,10 @@ export interface ClientPort {
   alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void;
   /** Called when a reply reaches a client, possibly after the operation has closed. */
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void;
-  /** Called when a request is duplicated. A refusal then does not end the operation: the other copy may succeed. */
+  /**
+   * Called when the network duplicates a client's request. One refusal then no longer ends the operation, because the
+   * other copy may still succeed.
+   */
   sentAgain(id: OperationId): void;
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
@@ -121,14 +127,20 @@ export interface Observer {
   stepped?(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void;
   responded?(now: Micros, slot: Slot, id: OperationId, reply: Reply): void;
   noted?(now: Micros, slot: Slot, note: { readonly kind: string }): void;
-  /** A replica crashed or restarted. `lost` holds the journal records that were not synced. */
+  /** Called when a replica crashes. `lost` holds the journal records that it had not yet synced to disk. */
   crashed?(now: Micros, slot: Slot, lost: readonly unknown[]): void;
   restarted?(now: Micros, slot: Slot): void;
   cutChanged?(now: Micros, fibre: number, cut: boolean): void;
   waiting?(now: Micros, flight: Flight, why: 'held' | 'paused'): void;
-  /** An intervention was applied to a message. For a drop, `died` follows. */
+  /**
+   * Called when an intervention, such as a drop or a hold, is applied to a message. For a drop, the `died` callback is
+   * called next.
+   */
   touched?(now: Micros, action: InterceptAction, flight: Flight): void;
-  /** A fault between two hosts began or ended. Called before released messages are delivered. */
+  /**
+   * Called when a fault between two hosts, such as holding their messages, begins or ends (`on`). When a hold ends,
+   * this is called before the held messages are delivered.
+   */
   pairChanged?(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void;
   /** A live replica was paused or resumed. `resumed` is called before its backlog is processed. */
   paused?(now: Micros, slot: Slot): void;

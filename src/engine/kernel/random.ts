@@ -41,7 +41,10 @@ export function attemptCause(id: OperationId, attempt: number): number {
   return id * 128 + (attempt % 128);
 }
 
-/** The id (negative) that marks all messages caused by the `ordinal`-th firing of a timer. */
+/**
+ * Returns an id for the `ordinal`-th firing of a timer, which every message caused by that firing carries. It is
+ * negative, so it cannot collide with the ids of client requests.
+ */
 export function timerCause(slot: number, timerHash: number, ordinal: number): number {
   return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
 }
@@ -77,8 +80,8 @@ export class KeyedRandom {
   }
 
   /**
-   * A uniform 32-bit draw in [0, 1) for `entity`. The remaining arguments form the key; pass 0 for unused ones.
-   * `cause` may be any integer, the others must fit 32 bits.
+   * Returns a uniform random number in [0, 1) with 32 bits of precision, determined by the seed and the arguments. Pass
+   * 0 for unused arguments. `cause` may be any integer; the other numbers must fit in 32 bits.
    */
   uniform(
     purpose: Purpose,
@@ -95,7 +98,10 @@ export class KeyedRandom {
     return value;
   }
 
-  /** Precomputes the constant part of a draw's hash for `keyedDraw`, a fast path that bypasses `recorder`. */
+  /**
+   * Hashes the parts of a random draw's key that never change: the seed, purpose and entity. The fast path `keyedDraw`
+   * starts from this hash, and does not report its draws to `recorder`.
+   */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);
   }

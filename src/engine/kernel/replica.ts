@@ -14,10 +14,16 @@ import type { Endpoint, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** A journal record for which the protocol gets a `synced` input once it is durable. */
+/**
+ * A journal record that the protocol wants to be notified about. Once the record is on disk, the protocol receives a
+ * `synced` input.
+ */
 interface Announced {
   readonly record: JournalRecord;
-  /** The record's absolute position, counting truncated records. */
+  /**
+   * The record's position in the journal. Records that were truncated from the start of the journal still count, so the
+   * position never changes.
+   */
   readonly number: number;
   /** The client attempt or timer that caused the record to be appended. */
   readonly reason: Reason;
@@ -46,7 +52,10 @@ export class Replica implements ReplicaView {
   open = new Map<OperationId, Endpoint>();
   /** Outgoing messages and replies that wait for a disk sync, in order. */
   held: Transit[] = [];
-  /** Outgoing messages wait until the journal is synced up to this position (which counts truncated records too). */
+  /**
+   * Outgoing messages are held until the journal has been synced to disk up to this position. Positions count from the
+   * very first record, including records that have since been truncated.
+   */
   gate = 0;
   private announced: readonly Announced[] = [];
   boots = 0;
@@ -138,7 +147,10 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Returns the latest newly synced record that needs a `synced` input, and forgets the other synced ones. */
+  /**
+   * Some journal records ask for the protocol to be notified when they reach the disk. Returns the latest such record
+   * that is now on disk, and drops the requests of the earlier ones.
+   */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -151,7 +163,10 @@ export class Replica implements ReplicaView {
     return this.base + this.synced;
   }
 
-  /** True if there are unsynced records and a message waits for them or the sync interval has passed. */
+  /**
+   * True if the journal has unsynced records and a disk sync is due: either an outgoing message is waiting for those
+   * records, or the sync interval has passed.
+   */
   get wantsSync(): boolean {
     if (!this.unsynced) return false;
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
@@ -164,7 +179,10 @@ export class Replica implements ReplicaView {
     return this.lazySyncAt;
   }
 
-  /** Handles the periodic sync event. Returns false if no sync is needed or a crash cancelled it. */
+  /**
+   * Called when the periodic disk sync is due. Returns true if a sync should start, and false if there is nothing to
+   * sync or a crash has cancelled this one.
+   */
   lazySync(now: Micros): boolean {
     if (this.lazySyncAt !== now) return false;
     this.lazySyncAt = Infinity;
@@ -182,12 +200,16 @@ export class Replica implements ReplicaView {
     return this.base + this.records.length;
   }
 
-  /** Marks the first `count` records ever appended as durable, and drops those before a newly durable snapshot. */
+  /**
+   * Marks the first `count` journal records (counted since the journal began) as durable. If this makes a snapshot
+   * durable, the records before that snapshot are discarded.
+   */
   sync(count: number): void {
     const before = this.synced;
     // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
     this.synced = Math.max(before, count - this.base);
-    // Keep a periodic sync due if records were appended while this sync was running.
+    // This sync satisfies the pending periodic sync (`lazySyncDue`), unless records that were appended while it ran are
+    // still unsynced.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;

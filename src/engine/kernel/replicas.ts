@@ -201,7 +201,8 @@ export class Replicas implements HostPort {
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // Flush again, because on a disk without latency `beginSync` completes at once.
+    // Send the messages that were waiting for this sync. This second pass is needed because, on a disk without latency,
+    // the sync started by `beginSync` has already completed.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -217,7 +218,8 @@ export class Replicas implements HostPort {
       for (const observer of core.subscribers.crashed)
         observer.crashed(core.now, replica.slot, lost);
     }
-    // Messages that were queued while the host was paused now arrive at a crashed host.
+    // If the host was paused, messages were waiting for it to resume. Deliver them now, so that they are treated like
+    // any message that reaches a crashed host.
     for (const item of this.deliveryFilter.drain(host))
       if (item instanceof Transit) this.receiveLate(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
@@ -238,8 +240,8 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // Move the host's queued inputs to its pause backlog. Simplification: on resume they are processed from
-    // scratch, ahead of later arrivals.
+    // Move the host's queued messages to the backlog that is processed on resume (`admits` does this for a paused
+    // replica). As a simplification, their processing then starts over, ahead of later arrivals.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }

@@ -56,11 +56,17 @@ export interface Successor {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly config: object;
   readonly syncInterval: Micros;
-  /** The new journal, converted from the old state. Null keeps the current protocol and state. */
+  /**
+   * The journal with which the replica starts after a mode switch, built from its old state. Null means that the
+   * replica keeps its current protocol and state.
+   */
   readonly journal: readonly { readonly kind: string }[] | null;
 }
 
-/** Computes a live replica's configuration after a mode switch; null leaves it unchanged. */
+/**
+ * Given a running replica, returns the protocol and configuration that it uses after a consistency mode switch, or null
+ * if the replica stays as it is.
+ */
 export type ModeTransition = (was: ReplicaView) => Successor | null;
 
 /** A scripted or user intervention with names resolved. `act` is passed unchanged to `ClientPort.act`. */
@@ -91,7 +97,10 @@ export type ResolvedIntervention =
       readonly kind: 'set';
       readonly at: Micros;
       readonly what: 'loss' | 'extra' | 'disk' | 'rate';
-      /** The index of the link (for `loss` and `extra`) or of the host (for `disk`); 0 for `rate`. */
+      /**
+       * What the change applies to: a link's index when setting `loss` or `extra` delay, a host's index when setting
+       * `disk` delay, and 0 when setting the admission `rate`.
+       */
       readonly index: number;
       readonly value: number;
     }
@@ -146,7 +155,10 @@ export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
   readonly at: Micros;
   readonly client: ClientId;
-  /** The value that the user returns to the client's next read. If null, the client's next request fails. */
+  /**
+   * The value with which the user, acting as the server, answers the client's next read. If it is null, the client's
+   * next request fails instead.
+   */
   readonly tells: number | null;
 }
 
@@ -157,13 +169,19 @@ export interface ResolvedMessageIntervention {
   readonly messageClass: MessageClass;
   /** Sending and receiving host; null for a message between a client and a replica. */
   readonly hosts: HostPair | null;
-  /** True for a message forwarded between two hosts on behalf of a client. */
+  /** True if the targeted message is a client's request, or the reply to it, that one host forwards to another. */
   readonly relayed: boolean;
   /** The operation that the message serves; 0 for none. */
   readonly serves: OperationId;
-  /** Index among the matching messages currently in flight, in send order. */
+  /**
+   * Selects the target among the in-flight messages that match this intervention's other fields: its index, in the
+   * order in which they were sent.
+   */
   readonly nth: number;
-  /** Set for the automatic release that ends a timed hold. `nth` is then the message's id. */
+  /**
+   * True if the simulator scheduled this intervention itself, to release a message that was held for a fixed time. In
+   * that case `nth` holds the message's id instead of an index.
+   */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;

@@ -18,7 +18,10 @@ import type { InFlight } from './in-flight.ts';
 import type { Network } from './spec.ts';
 import type { Transit } from './transit.ts';
 
-/** Minimum variance term that Linux adds to the round trip time (TCP_RTO_MIN). */
+/**
+ * The retransmission timeout is the round trip time plus a margin for its variance. This is the minimum of that margin
+ * in Linux (TCP_RTO_MIN).
+ */
 const LEAST_VARIANCE: Micros = 200_000;
 /** After this long without progress, the connection and its message are abandoned (as in etcd). */
 const CONNECTION_TIMEOUT: Micros = 5_000_000;
@@ -32,14 +35,20 @@ export interface StreamPort {
   lose(packet: Transit, message: Transit): void;
 }
 
-/** One connection's undelivered messages, as in-flight indices. Those in `behind` wait for those in `missing`. */
+/**
+ * The undelivered messages of one in-order connection, as indices into the in-flight list. The messages in `behind`
+ * cannot be delivered before the earlier ones in `missing`.
+ */
 interface Gaps {
   readonly missing: readonly number[];
   readonly behind: readonly number[];
 }
 const NONE: Gaps = { missing: [], behind: [] };
 
-/** Upper bound on clients plus replicas, used to pack a connection into one number. */
+/**
+ * An upper bound on the number of endpoints (clients plus replicas), so that a connection's sender and receiver can be
+ * packed into one number.
+ */
 const ENDS = 2 ** 20;
 const connectionOf = ({ from, to }: Transit): number => from * ENDS + to;
 
@@ -139,8 +148,8 @@ export class Streams {
   }
 
   /**
-   * Resends an overtaken packet when the gap report returns, but no sooner than 1.25 round trips after it was
-   * sent, to allow for reordering (RFC 8985, 6.2).
+   * A `later` packet has arrived ahead of the `lost` one, so the receiver reports a gap. Resend `lost` when that report
+   * reaches the sender, but at least 1.25 round trips after it was sent, to allow for reordering (RFC 8985, 6.2).
    */
   private reportGap(lost: Transit, place: number, later: Transit): void {
     if (!lost.resent || later.sentAt < lost.resent.lastLeft) return;

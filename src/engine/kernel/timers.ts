@@ -38,7 +38,10 @@ export class Timers {
   private timers: (Timer | undefined)[] = [];
   private free: number[] = [];
 
-  /** Index of a replica's timer, created if necessary. The caller must then set it. */
+  /**
+   * Returns the index of the replica's timer called `name`, creating the timer if it does not exist. The caller must
+   * then set the timer's deadline.
+   */
   of(replica: Replica, name: string): number {
     return replica.timers.get(name) ?? this.create(replica, name);
   }
@@ -48,7 +51,10 @@ export class Timers {
     return (timer.hash ??= hashText(timer.name));
   }
 
-  /** Sets a timer, queueing an event unless one already fires by the deadline. */
+  /**
+   * Sets a timer's deadline. A new event is queued only if the timer does not already have one queued for that time or
+   * earlier.
+   */
   set(index: number, deadline: Micros, queue: QueueTimer): void {
     const timer = this.timers[index]!;
     timer.deadline = deadline;

@@ -39,7 +39,10 @@ export const TRACED = {
   transfer: 28,
 } as const;
 
-/** Size limit of the string hash cache: enough for message kinds and keys, not for digests. */
+/**
+ * The maximum number of strings whose hashes are cached. It is enough for all message kinds and keys, and stops one-off
+ * strings such as digests from growing the cache without bound.
+ */
 const MAX_CACHED_STRINGS = 4096;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -125,7 +128,10 @@ export class Trace {
     lanes[1] = high;
   }
 
-  /** Flushes the buffer if it is nearly full. Returns the index for the next number. */
+  /**
+   * Folds the buffered numbers into the trace hash if the buffer is nearly full. Returns the buffer index at which to
+   * write the next number.
+   */
   private flushIfFull(end: number): number {
     if (end < WORDS - 2) return end;
     this.fold(end);
@@ -163,7 +169,8 @@ export class Trace {
     if (typeof value !== 'object' || value === null) return from;
     let end = from;
     if (Array.isArray(value)) {
-      // Loop by index: using the objects' `for...in` loop on arrays too would slow it down in V8.
+      // Arrays get their own indexed loops. If they shared the `for...in` loop that handles objects, V8 would run that
+      // loop more slowly.
       for (let i = 0; i < value.length; i++)
         if (typeof value[i] === 'number') end = put(this.flushIfFull(end), value[i]);
       for (let i = 0; i < value.length; i++)
@@ -174,7 +181,8 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // For a CRDT value, the hash of its changes (`mark`) already identifies its state (`is`), so skip the state.
+      // Do not hash a CRDT's state (the field `is`). Its `mark` field, a hash of the changes applied so far, already
+      // identifies that state.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

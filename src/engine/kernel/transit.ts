@@ -12,12 +12,18 @@ export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /** Distinguishes messages with the same `cause`. A response derives its index from this one. */
+  /**
+   * Tells apart messages that have the same `cause`. A message sent in response to this one computes its own index from
+   * this value.
+   */
   readonly index: number;
 }
 
 export interface Resent {
-  /** Number of lost packets. `since` and `lastLeft` are when the first and the last were sent. */
+  /**
+   * `losses` is how many transmissions of this message were lost. `since` is when the first of them was sent, and
+   * `lastLeft` when the latest was.
+   */
   readonly losses: number;
   readonly since: Micros;
   readonly lastLeft: Micros;
@@ -76,7 +82,10 @@ export class Transit implements Flight {
   readonly after: number;
   /** Assigned in send order; -1 until the message is sent. */
   id = -1;
-  /** Send time. For a lost message, the time of its next or latest retransmission. */
+  /**
+   * When the message was sent. If it was lost and is retransmitted, this is the time of the retransmission, which may
+   * still lie in the future.
+   */
   sentAt: Micros = 0;
   fromSite = -1;
   toSite = -1;
@@ -90,7 +99,10 @@ export class Transit implements Flight {
   doom: DeathRecord | null = null;
   fate: Flight['fate'] = 'flying';
   death: DeathRecord | null = null;
-  /** Time of this message's current queued event. Its events at other times are stale and ignored. */
+  /**
+   * The time for which this message's delivery event is currently scheduled. Rescheduling leaves the old events in the
+   * queue, so events at any other time are ignored.
+   */
   queuedAt: Micros = -1;
   /** Number of queued events that refer to this message. */
   queued = 0;
@@ -101,7 +113,9 @@ export class Transit implements Flight {
   /** True if the sender has crashed since sending, so a loss is not retransmitted. */
   abandoned = false;
 
-  /** Takes separate arguments, because an options object would increase the allocation per message by 50%. */
+  /**
+   * Takes positional arguments, because an options object would increase the memory allocated for each message by 50%.
+   */
   constructor(
     service: number,
     from: Endpoint,
@@ -141,7 +155,10 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /** Salt for this message's random delay and loss, so that messages with the same cause differ. */
+  /**
+   * A number mixed into the random draws for this message's delay and loss. Without it, messages that have the same
+   * cause would all get the same draws.
+   */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

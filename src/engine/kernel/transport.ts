@@ -77,7 +77,10 @@ export class Transport implements StreamPort {
     return transit.twin(mixHash(transit.index, DUPLICATE));
   }
 
-  /** Handles the queued event of in-flight message `place`. Returns the message if it arrives now, else null. */
+  /**
+   * Handles the delivery event of the in-flight message at index `place`. Returns the message if it arrives now, and
+   * null otherwise.
+   */
   ring(place: number): Transit | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
@@ -116,7 +119,8 @@ export class Transport implements StreamPort {
     const { places } = this.inFlight;
     const gone = places.flatMap((transit, place) => {
       if (transit?.fate !== 'flying') return [];
-      // Packets already sent still arrive, but will not be retransmitted if lost.
+      // A message that the crashed replica has already sent can still arrive. `abandoned` means that it will not be
+      // retransmitted if it is lost.
       if (transit.from === slot) transit.abandoned = true;
       const isDue = transit.from === slot && transit.sentAt > now;
       return isDue || (transit.to === slot && transit.waits) ? [place] : [];
@@ -175,7 +179,10 @@ export class Transport implements StreamPort {
     this.followNetwork();
   }
 
-  /** After a network change, drops the messages that it kills at once and reschedules the others it affects. */
+  /**
+   * Updates the messages in flight after a link is cut or healed. A message that the change destroys right now is
+   * dropped. One whose time of arrival or loss has changed is rescheduled.
+   */
   private followNetwork(): void {
     this.inFlight.places.forEach((transit, place) => {
       if (transit?.fate !== 'flying' || transit.endsAt === transit.queuedAt) return;

@@ -19,7 +19,10 @@ export const SSD: LatencySpec = {
   ],
 };
 
-/** The paper's LNKD-DISK latency for write messages, in microseconds. The other messages use `SSD`. */
+/**
+ * Delay of write messages, in microseconds, from the LNKD-DISK model in Bailis et al., "Probabilistically Bounded
+ * Staleness". All other messages use the `SSD` delays.
+ */
 export const DISK: LatencySpec = {
   kind: 'mixture',
   parts: [

@@ -9,7 +9,10 @@ import type { ClassLatencies, ClientSettings, LatencySpec, Scenario } from '../s
 
 /** The longest allowed timer, used to disable timers that must not fire during a run. */
 const NEVER = 3600 * SECOND;
-/** Time between writes. It outlasts the latency tails, and idle time costs nothing to simulate. */
+/**
+ * The time between two writes. It is longer than even the rare, very slow messages take, and such a long gap is free
+ * because idle time costs nothing to simulate.
+ */
 const GAP = 10 * SECOND;
 
 export interface QuorumSystem {

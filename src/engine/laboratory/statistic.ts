@@ -16,8 +16,8 @@ export interface Estimate {
 }
 
 /**
- * Estimates a statistic with a confidence interval of `deviations` standard deviations (2 misses 1 time in 20, 4
- * misses 1 in 16,000). Returns null if there are no values.
+ * Estimates a statistic, with a confidence interval of ± `deviations` standard deviations. The true value falls outside
+ * it 1 time in 20 for `deviations` = 2, and 1 in 16,000 for 4. Returns null if there are no values.
  */
 export function estimate(
   statistic: Statistic,
@@ -34,7 +34,8 @@ export function estimate(
       return { value, low: value - error, high: value + error, count };
     }
     case 'quantile': {
-      // The number of samples below the true quantile is binomial, which gives a confidence interval of ranks.
+      // The number of samples below the true quantile follows a binomial distribution. Its spread gives a range of
+      // ranks, and the samples at those ranks bound the confidence interval.
       const { share } = statistic;
       const spread = deviations * Math.sqrt(count * share * (1 - share));
       const at = (rank: number): number =>

@@ -50,7 +50,10 @@ export function findProofRequests({ interventions }: Run) {
   return null;
 }
 
-/** Returns null if the run has no payment followed by a read, or the value is not a plain number. */
+/**
+ * Extracts from a run what the CAP proof exercise needs. Returns null if the run has no payment followed by a read, or
+ * if the stored value is not a plain number.
+ */
 export function proofSetupIn(simulation: Simulation): ProofSetup | null {
   const { run, now: until, scenario } = simulation;
   const asked = findProofRequests(run);
@@ -98,11 +101,17 @@ function worldOf(
 
 export interface ProofAttempt {
   readonly answers: ProofReplies;
-  /** The two executions of the proof: with and without the payment. A partitioned replica cannot tell them apart. */
+  /**
+   * The two executions in the proof of the CAP theorem: one with a payment and one without. A replica on the other side
+   * of the partition cannot tell them apart.
+   */
   readonly worlds: readonly ProofWorld[];
 }
 
-/** Simulates every plausible pair of replies in the CAP proof exercise, with and without the payment. */
+/**
+ * In the CAP proof exercise, the learner chooses two replies: whether to confirm a payment, and which balance to report
+ * to a read. Simulates every plausible pair, with and without the payment.
+ */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
     .flatMap((confirms) => [...setup.balances, null].map((tells) => ({ confirms, tells })))
@@ -115,8 +124,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the pairs of replies in the CAP proof exercise that are consistent and available both with and without the
- * payment. With `hears` (no partition), the second replica may reply differently in the two cases.
+ * In the CAP proof exercise, counts the pairs of replies that are consistent and available whether or not the payment
+ * is made. If `hears` is true (no partition), the second replica's reply may depend on the payment.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

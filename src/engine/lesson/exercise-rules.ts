@@ -33,7 +33,10 @@ export const permissionFor = (act: LessonIntervention): string =>
 const valuesOf = (settings: readonly Setting[]) =>
   new Map(settings.map(({ path, value }) => [path, value]));
 
-/** Checks the learner's `run` against the exercise's limits. `set` is the run as the exercise began. */
+/**
+ * Checks that the learner's `run` changes only what the exercise allows. `set` is the run as it was when the exercise
+ * began.
+ */
 export function conductIn(
   { may, hands, space = [] }: Exercise,
   set: Run,

@@ -11,15 +11,18 @@ export interface FigureBox {
   readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
   /** Id of the client, host or site that this box of the diagram shows. */
   readonly of: string;
-  /** Null if no request was made or there is no value to show. */
+  /**
+   * What this box of a lesson diagram displays: a stored value, or the outcome of a request. Null if no request was
+   * made or there is no value to show.
+   */
   readonly value:
     | { readonly data: number; readonly shown: ReturnType<Simulation['show']> }
     | Outcome
     | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
   /**
-   * How this diagram box is connected to the previous one. `out`: messages pass only from the previous box. `in`: only
-   * to it.
+   * How this box of a lesson diagram is connected to the previous box. With `out`, messages pass only from the previous
+   * box to this one. With `in`, they pass only the other way.
    */
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
@@ -32,11 +35,14 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written or, if `did` is `reached`, the number of replicas that the quorum needed. */
+  /**
+   * If `did` is `read` or `wrote`, the value that was read or written. If it is `reached`, the number of replicas that
+   * the quorum needed.
+   */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
-  /** The payment's outcome, set only in the last of the payment's diagram rows. */
+  /** A payment can take several rows of the diagram. Its last row holds its outcome, and the others hold null. */
   readonly outcome: Outcome | null;
 }
 
@@ -131,7 +137,8 @@ function quorums(seen: Observed): FigureData {
     });
     const readAt = writing?.time ?? one.finishedAt;
     const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
-    // A write made by a read is a read repair, which is not drawn.
+    // Draw only the read if no write was acknowledged. Do the same for a read operation: any write that it made was a
+    // read repair, which the diagram omits.
     if (!acknowledged || one.op.f === 'read') return [read];
     return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
   });
@@ -179,7 +186,10 @@ function sum(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes }] };
 }
 
-/** Diagram data: the newest write, and the values on the replicas across the partition. */
+/**
+ * Builds the data for a lesson diagram that shows the latest write next to the values held by the replicas on the other
+ * side of the partition.
+ */
 function newest(seen: Observed): FigureData {
   const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
   if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
@@ -196,7 +206,10 @@ function newest(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes: [sent, ...boxes] }] };
 }
 
-/** Diagram data, one row per run: the path from the payer to the reader, or to the leader if no client reads. */
+/**
+ * Builds a diagram with one row per run. A row shows the path from the paying client to the client that reads, or to
+ * the leader if no client reads.
+ */
 function paths(runs: readonly Observed[]): FigureData {
   const [payer] = runs.flatMap(paymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };

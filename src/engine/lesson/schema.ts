@@ -28,7 +28,10 @@ import { findProofRequests } from './cap-proof.ts';
 import { unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 
-/** Intervention kinds that an exercise can allow. Client requests are allowed by client id instead. */
+/**
+ * The kinds of intervention that an exercise can permit the learner to use. Client requests (`invoke`) are left out,
+ * because an exercise permits those by listing client ids.
+ */
 const ALLOWABLE_KINDS = interventions.options
   .flatMap(({ entries: { kind } }) => ('literal' in kind ? [kind.literal] : kind.options))
   .filter((kind) => kind !== 'invoke');
@@ -70,7 +73,8 @@ const untimedIntervention = v.pipe(
 );
 
 const run = {
-  // An inline scenario is validated separately, because a union would hide its specific errors.
+  // Accept any object as an inline scenario here; it is validated separately. Inside a union, its specific errors would
+  // be hidden behind a generic one.
   scenario: v.union([word, v.looseObject({})]),
   mode: may(mode),
   settings: may(listSchema(setting, LIMITS.settings)),
@@ -215,7 +219,10 @@ function checkFree(
   return answers && !hasStakes ? refused('missing', 'acts') : null;
 }
 
-/** Validates a lesson step's run, with every setting and intervention that its exercise offers. */
+/**
+ * Validates a lesson step's run. If the step has an exercise, also checks that the run stays valid with each
+ * combination of settings, and with the interventions, that the learner can choose.
+ */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
   const offered = (exercise?.offers ?? []).map((act) => ({ ...act, at: until + 1 }));
   const whole = { ...own, interventions: [...own.interventions, ...offered] };
@@ -245,7 +252,10 @@ function checkStep(
     : unknown('words', unsaid, '');
 }
 
-/** Validates a lesson without simulating it; `walkLesson` finds the answers to its questions. */
+/**
+ * Validates a lesson's structure without simulating it. The correct answers to its questions need a simulation, so they
+ * are left to `walkLesson`.
+ */
 export function parseLesson(data: unknown): Parsed<Lesson> {
   const shape = parseShape(lessonSchema, data);
   const lesson = shape.ok ? completed(shape.value) : shape;

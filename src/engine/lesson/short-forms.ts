@@ -43,7 +43,10 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/** The payment and read for the CAP proof exercise, from this run or else the lesson's previous one. */
+/**
+ * Finds the payment and the read on which the CAP proof exercise is based. Looks in the current run (`seen`) first,
+ * then in the lesson's previous run (`left`).
+ */
 export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
@@ -127,7 +130,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts violations of invariant `id` in the displayed service, with no grace period for convergence.
+    // Counts the violations of the invariant `id` in the displayed service. If there is no partition (`isWhole`),
+    // replicas are expected to agree at once, with no time allowed for convergence.
     case 'broken':
       return breaches(
         id as InvariantName,
@@ -140,7 +144,10 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
   }
 }
 
-/** Evaluates the named metrics (null if unknown). Names starting with `before.` use the previous run, `left`. */
+/**
+ * Evaluates the metrics in `names` on the run `seen`; an unknown name gives null. A name that starts with `before.` is
+ * evaluated on the previous run, `left`, instead.
+ */
 export function readAll(
   names: readonly string[],
   seen: Observed,

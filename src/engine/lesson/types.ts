@@ -22,12 +22,18 @@ export interface BetOption {
   readonly if: readonly Condition[];
   /** Text key of the feedback for learners who chose this option, if it is wrong. */
   readonly reply?: string;
-  /** Text key of why this option is correct. Not shown if the learner gets wrong-answer feedback (`reply`). */
+  /**
+   * The key of the text that explains why this option is correct. It is not shown to a learner who chose a wrong option
+   * that has its own feedback (`reply`).
+   */
   readonly why?: string;
 }
 
 export interface Bet {
-  /** Text key of the question. Defaults to the name of the first metric that the options test. */
+  /**
+   * The translation key of the question that asks the learner for a prediction. If absent, the question is the name of
+   * the first metric that the answer options test.
+   */
   readonly ask?: string;
   readonly options: readonly BetOption[];
 }
@@ -41,21 +47,30 @@ export interface Dimension {
 
 export interface Exercise {
   readonly goal: readonly Condition[];
-  /** What the learner may use: intervention kinds, client ids, and `rule` for the consistency mode. Default: all. */
+  /**
+   * What the learner may use in the exercise. Each item is an intervention kind, a client id, or 'rule', which allows
+   * changing the consistency mode. If absent, everything is allowed.
+   */
   readonly may?: readonly string[];
   /** Maximum number of interventions. */
   readonly hands?: number;
   readonly hint?: string;
   /** Captions that replace the lesson step's own. The first whose conditions hold in the learner's run is shown. */
   readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
-  /** Interventions that get their own button. */
+  /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
   readonly offers?: readonly LessonIntervention[];
   readonly space?: readonly Dimension[];
-  /** Set for the CAP proof exercise, in which the learner chooses two replicas' replies (cap-proof.ts). */
+  /**
+   * True for the exercise on the proof of CAP, in which the learner chooses what each of two partitioned replicas
+   * replies (see cap-proof.ts).
+   */
   readonly answers?: true;
 }
 
-/** A lesson's run. Its `interventions` happen before the lesson begins. */
+/**
+ * The simulation run that a lesson uses. Its `interventions` are setup: they are applied before the lesson's first
+ * step.
+ */
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
@@ -67,7 +82,10 @@ export interface LessonFigure {
   readonly kind: FigureKind;
   /** Text key of the diagram's title. */
   readonly say: string;
-  /** For a diagram that compares two runs: the text keys of the names of the previous and the current run. */
+  /**
+   * If the diagram compares the previous run with the current one, the keys under which the lesson's text gives the
+   * names of these two runs.
+   */
   readonly runs?: readonly string[];
 }
 
@@ -78,9 +96,15 @@ export interface LessonStep {
   readonly large?: true;
   /** Restarts the run from time zero with the same seed. */
   readonly again?: true;
-  /** Changes to the run's configuration from this lesson step on. Earlier interventions are replayed unless `again`. */
+  /**
+   * Changes to the run's configuration that apply from this lesson step on. The interventions of earlier steps are
+   * replayed under it, unless the step sets `again` to restart the run without them.
+   */
   readonly run?: Partial<LessonRun>;
-  /** Start time. Defaults to the previous lesson step's end or, with `again`, to the lesson's start. */
+  /**
+   * The simulated time at which this lesson step starts. It defaults to the end of the previous step, or to the start
+   * of the lesson if `again` restarts the run.
+   */
   readonly starts?: Micros;
   /** The service and key to display and measure from this lesson step on. */
   readonly shown?: ScenarioFocus;
@@ -97,8 +121,8 @@ export interface LessonStep {
 }
 
 /**
- * A lesson's texts by key; `title` is its name. `{metric}` in a text shows that metric's value, if the step's
- * conditions (`holds`) use it.
+ * A lesson's texts by key; the key `title` holds the lesson's name. A text may contain a `{metric}` placeholder, which
+ * shows that metric's value, provided that the step's `holds` conditions use the metric.
  */
 export type LessonWords = Readonly<Record<string, string>>;
 

@@ -7,7 +7,10 @@ import { ByOperation } from '../history/by-operation.ts';
 import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
-/** A version in the ancestry graph. Clones share it; only `met`, the id of the last search to visit it, changes. */
+/**
+ * A version in the ancestry graph. Simulation clones share these nodes. The only mutable field is `met`, which marks
+ * the node as visited by holding the id of the last graph search that reached it.
+ */
 interface VersionNode {
   readonly parents: readonly VersionId[];
   /** Order of first appearance on a replica (parents before children); -1 if it has not appeared. */
@@ -15,7 +18,10 @@ interface VersionNode {
   met: number;
 }
 
-/** Once a session knows this many versions of a key, redundant ancestors are pruned. */
+/**
+ * Once a client has seen this many versions of a key, adding a version to its list also removes that version's
+ * ancestors, which are redundant.
+ */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 
@@ -31,7 +37,10 @@ export class Ancestry {
     this.born(INITIAL);
   }
 
-  /** Called when a client starts a write: the new version descends from all its session has seen. */
+  /**
+   * Call when a client starts a write. Records the new version as a descendant of every version of the key that the
+   * client has seen.
+   */
   begin(version: VersionId, client: ClientId, key: Key): void {
     const known = this.contexts.get(key)?.[client];
     if (known) this.set(version, known, this.birthOf(version));

@@ -19,7 +19,10 @@ export class AvailabilityMeter {
   private open = 0;
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
-  /** By client: its pending operation, and a bit mask of the availability metrics that will count it. */
+  /**
+   * Both arrays are indexed by client. `waiting` holds the client's pending operation. `holding` is a bit mask of the
+   * availability definitions (total, sticky, majority) that require it to be answered.
+   */
   private waiting: OperationId[] = [];
   private holding: number[] = [];
 
@@ -38,12 +41,15 @@ export class AvailabilityMeter {
   /** Called when a live replica receives the request. `majority`: that replica can reach a majority. */
   received(id: OperationId, majority: boolean): void {
     const client = clientOf(id);
-    // A request may still arrive after its client has timed out.
+    // Ignore a request that its client is no longer waiting for, such as one that arrives after the client timed out.
     if (this.waiting[client] !== id) return;
     this.holding[client]! |= MARK.total | (majority ? MARK.majority : 0);
   }
 
-  /** Returns the `MARK` bits of the availability definitions that count this operation. */
+  /**
+   * Counts a finished operation. Returns `MARK` flag bits that say which definitions of availability (total, sticky,
+   * majority) include it.
+   */
   finished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.open--;

@@ -9,7 +9,7 @@ export interface ServiceCallHop {
   readonly askedAt: Micros;
   readonly attempts: number;
   readonly silentAt: Micros | null;
-  /** The first reply that a leader received; null if there is none yet. */
+  /** The first reply to this call that reached the calling service's leader, or null if none has yet. */
   readonly answer: { readonly yes: boolean; readonly at: Micros } | null;
 }
 
@@ -47,7 +47,10 @@ export class CallPaths implements Observer {
   }
 }
 
-/** Updates a call's record with a reply or a timeout, or with a retry if `answer` is undefined. */
+/**
+ * Returns the record of a service call after one more event. `answer` is undefined for a retry, 'silent' for a timeout,
+ * and otherwise the reply.
+ */
 function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) return { ...hop, attempts: hop.attempts + 1 };
   if (answer === 'silent') return { ...hop, silentAt: hop.silentAt ?? now };

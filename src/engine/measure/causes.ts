@@ -1,6 +1,6 @@
 /**
- * Finds why a reply missed a write (a cut, a crash, lag and so on), from the fate of the messages that carried the
- * write. Of two updates of the same version, the later counts as having missed the earlier.
+ * Finds why a reply did not reflect a write (a cut link, a crash, lag and so on) by tracing the messages that carried
+ * the write. If two updates both read the same version, the later one is treated as having missed the earlier.
  */
 import type { Violation } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
@@ -44,7 +44,10 @@ const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['fate'][]])[
   ['overload', 'overload'],
 ];
 
-/** Maximum length of the chain of write conflicts that is followed to find a cause. */
+/**
+ * A missed write may have lost to a conflicting write, which may have lost to another, and so on. The search for a
+ * cause follows such a chain for at most this many steps.
+ */
 const DEPTH = 8;
 
 interface Candidate {
@@ -111,7 +114,10 @@ export class Causes {
     return copy;
   }
 
-  /** Called on a protocol switch. The old or the new protocol is not Raft, so stale replies become possible. */
+  /**
+   * Called when a service switches protocol. Adds it to `weak`, the services that may legitimately give stale replies,
+   * because either the old or the new protocol is not Raft.
+   */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -186,7 +192,8 @@ export class Causes {
     }
     const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
-    // Raft rules out violations even during a partition, so this must be a bug.
+    // The service uses Raft, which allows no violation even during a partition. So the cause is a bug, unless a read
+    // was served locally, in which case it is replication lag.
     if (!this.weak.has(reader.service)) return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
     return this.missing({ reader, write, history, carriage: propagation, orderOf, depth: 0 });
@@ -247,14 +254,17 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // If the message is overdue, it is still in the host's queue, so treat it as arriving no earlier than the reply.
+    // A message that is still undelivered (`flying`) after its due time is waiting in the host's queue. So assume that
+    // it arrives no earlier than the time at which the read was answered.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // The write's lag is measured from the reply if the write arrived after it, else from the read's start.
+    // `lag` is how late the write reached the replica that served the stale read. It is measured from the read's reply
+    // if the write arrived after that reply, and otherwise from the read's start.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
-    // The time to show the user: the reply if the write arrived after it, else while the write was in flight.
+    // `at` is the moment to show the user. If the write arrived only after the stale reply, it is the time of that
+    // reply. Otherwise it is a time during the read when the write was still in flight.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
     return { cause: { kind: 'lag', lag, ...sent, at, ...(waits && { waited: waits.why }) }, dueAt };
@@ -270,20 +280,21 @@ export class Causes {
   }
 
   /**
-   * Finds the cause when the replica had the write but kept another version. If that version is older, the cause
-   * is clock skew. If it is concurrent or later, one of the two writes missed the other, and the cause of that
-   * miss is returned.
+   * Finds why a read missed a write that its replica had received but discarded for version `by`. If `by` is older,
+   * clock skew is the cause. Otherwise one write missed the other, and the cause of that is returned.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The replica kept the reader's own write, so the missed write must have arrived after the reader's read.
+      // The version that the replica kept was written by the reading operation itself. So the missed write arrived only
+      // after that operation had read the key, and the cause is replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // No other version won, so this fallback replica had already handed the write off. Find why it was unreachable.
+    // Nothing overwrote the missed write on this replica, so the replica must have been a sloppy-quorum fallback that
+    // had already handed the write off. Look instead for why the write was out of the reader's reach.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -296,7 +307,10 @@ export class Causes {
     return this.missing({ ...miss, reader: late, write: early, depth: depth + 1 });
   }
 
-  /** A write's coordinator and start time. Raft writes have no record, so it uses the replica that the client asked. */
+  /**
+   * Returns the replica that coordinated a write, and when it began. This is not recorded for Raft writes, so for those
+   * it assumes the replica that the client contacted.
+   */
   private originOf(write: OperationRecord): Origin | undefined {
     const service = this.serviceOf(write);
     const slot = service?.agreesBy === 'log' ? service.slots[write.replica] : undefined;
@@ -308,7 +322,8 @@ export class Causes {
     const { reader, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.keeps) return this.outOfReach(miss, slot);
-    // The reader asked the same replica that coordinated the write.
+    // From here on, the read was served by the very replica that coordinated the missed write. If that replica crashed
+    // between the two, the crash is the cause.
     if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
     const at = this.appearances.get(write.id) ?? 0;
     // The read began before the write was applied.
@@ -335,14 +350,16 @@ export class Causes {
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);
     if (holders.length > 0 && holders.every(isGone)) return { kind: 'crash' };
-    // Blame a missing hint if the replica is reachable again but had been down too long for a hint to be stored.
+    // Hinted handoff stores no hint for a replica that has been down too long. If that happened to this write and the
+    // replica is reachable again, the missing hint is the cause of the stale read.
     const isBack = !others.some((other) => this.areApart(other, slot, ...readWindow));
     if (isBack && this.notHintedFor.get(write.id)?.includes(slot)) return { kind: 'lost-hint' };
     for (const [from, to] of moments) {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
         const interval = this.eras.apart(other, slot, from, to);
-        // If the write was never sent to this replica, name the unreachable replica that had it.
+        // If the write was never sent to the replica in `slot`, the cause also names `other`, a replica that had the
+        // write but could not reach it.
         const holder = wasSent ? {} : this.holder(other);
         if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);
@@ -370,7 +387,10 @@ export class Causes {
     return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /** Finds a fault in [`from`, `to`] that held messages between `slot` and `others`, or paused one of them. */
+  /**
+   * Finds a fault between the times `from` and `to` that either held back messages between replica `slot` and the
+   * `others`, or paused one of these replicas.
+   */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

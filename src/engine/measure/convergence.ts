@@ -14,7 +14,10 @@ import type { LiveRunState, World } from './world.ts';
 type Stamp = readonly [number, number];
 /** The state that replicas must reach to converge: Raft's highest log index, or each key's newest timestamp. */
 type Target = {
-  /** If the log has forked, the rank of the branch to which `index` refers. */
+  /**
+   * A log can fork into branches after a forced takeover (split brain). This is the rank of the branch that `index`
+   * refers to.
+   */
   readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
@@ -57,14 +60,20 @@ export class Convergence {
     return this.at;
   }
 
-  /** Since when lagging replicas have made no progress, allowing for message delays. Null if none is known to lag. */
+  /**
+   * The time since which the lagging replicas count as stuck: their last progress, plus an allowance for message
+   * delays. Null if no replica is known to lag.
+   */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
       ? this.lastActivityAt + SYNC_HOPS * this.slowest
       : null;
   }
 
-  /** True if convergence is measured from a heal or restart, not from 10 s before the run's end. */
+  /**
+   * True if a link has healed or a host has restarted. Convergence is then timed from that repair; otherwise it is
+   * timed from 10 s before the end of the run.
+   */
   get healedBefore(): boolean {
     return this.healed;
   }
@@ -112,7 +121,10 @@ export class Convergence {
     return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
   }
 
-  /** Called before the events at `now`. Without a heal, starts measuring 10 s before the run's end. */
+  /**
+   * Called before the events at time `now` are processed. Convergence is normally measured from a heal. If there has
+   * been none, this starts measuring it 10 s before the end of the run.
+   */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
     if (!this.healed && this.lagging === null && now > start && start >= 0) {
@@ -174,7 +186,8 @@ export class Convergence {
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
       if (own !== branch) return own > branch ? 0 : Infinity;
-      // Lag is the unapplied log entries, plus versions from before a switch to Raft that are not yet logged.
+      // A Raft replica lacks the log entries that it has not applied yet. Also count the versions inherited from the
+      // previous protocol (`hintsFor`) that are still waiting to be written to the log.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }

@@ -27,7 +27,10 @@ export class CrashedState {
     this.heldAtCrash[slot] = had;
   }
 
-  /** Records as lost in the crash each version held before it that the recovered state `has` does not include. */
+  /**
+   * Called when a replica restarts with the versions in `has`. Each version that it held before the crash, but did not
+   * recover, is recorded as lost by that replica.
+   */
   restarted(slot: Slot, has: Held, ancestry: Ancestry): void {
     const had = this.heldAtCrash[slot] ?? NOTHING;
     this.heldAtCrash[slot] = NOTHING;

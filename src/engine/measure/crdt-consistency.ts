@@ -17,7 +17,10 @@ export interface CrdtMismatch {
 export interface CrdtMeasures {
   /** The first case of two replicas with the same updates and different values. */
   readonly unlike: CrdtMismatch | null;
-  /** Number of comparisons made between replicas that had merged the same updates. */
+  /**
+   * The number of times that the values of two replicas with the same set of updates were compared, to check that they
+   * are equal.
+   */
   readonly compared: number;
   /** Total overselling: the sum, over all stock counters, of how far each fell below zero at worst. */
   readonly belowZero: number;
@@ -80,10 +83,12 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // Skip values without a CRDT hash (`mark`): they come from a replicated log, which is checked separately.
+      // A value without `mark` (the hash of its merged CRDT updates) came from a replicated log, which is checked
+      // elsewhere. Also stop comparing once a mismatch (`unlike`) has been found.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
-      // Identify the set of merged updates by its version vector, not by its hash (`mark`), which may collide.
+      // Replicas that have merged the same updates must show the same value. Identify those updates by the version
+      // vector `merged`, since their hash (`mark`) could collide.
       const { merged } = protocol.versions(state).find((version) => version.key === key)!;
       const knowing = `${name}/${merged!.join()}`;
       const known = this.observations.get(knowing);

@@ -5,7 +5,9 @@ import type { World } from './world.ts';
 /** A period with a fixed set of cut links. It ends when the next one begins. */
 interface CutInterval {
   readonly since: Micros;
-  /** The connected component of each site. */
+  /**
+   * For each site, the id of its connected component. Sites with the same id can reach each other during this interval.
+   */
   readonly labels: readonly number[];
   readonly cut: readonly number[];
 }

@@ -37,7 +37,10 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
   return { replicas: behind.size, keys: count, differing };
 }
 
-/** Identifies a value. A CRDT's `id` names only its latest change, so use `mark`, the hash of all changes. */
+/**
+ * Returns a number that identifies a value. A CRDT's `id` names only its latest change, so for a CRDT this is `mark`,
+ * the hash of all its changes.
+ */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 
 /** Fast path for the usual case: checks agreement without listing each replica's versions. */
@@ -52,12 +55,18 @@ function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   return true;
 }
 
-/** A running replica's versions, read once and reused for all divergent keys. */
+/**
+ * The versions held by one running replica. They are read once and then reused for every key on which the replicas
+ * differ.
+ */
 interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;
   readonly versionOf: ReturnType<typeof versionsOn>;
-  /** True if the replica's timestamps are comparable: it runs the current protocol, on the surviving log branch. */
+  /**
+   * True if this replica's timestamps can be compared with the others'. That requires it to run the service's current
+   * protocol and, if the log has forked, to hold the branch that will survive.
+   */
   readonly inForce: boolean;
 }
 

@@ -2,7 +2,10 @@ import type { Micros } from '../model.ts';
 
 export interface FaultInterval {
   readonly what: 'block' | 'hold' | 'pause';
-  /** Host indices. For a pause, `to` is -1. */
+  /**
+   * For a `block` or `hold` fault, the indices of the sending (`from`) and receiving (`to`) hosts. For a `pause`,
+   * `from` is the paused host and `to` is -1.
+   */
   readonly from: number;
   readonly to: number;
   readonly since: Micros;
@@ -17,7 +20,10 @@ export class FaultIntervals {
     this.list = list;
   }
 
-  /** Opens an interval unless it is already open: each replica on a host reports the same pause. */
+  /**
+   * Records the start of a fault, unless the same fault is already in progress. That happens when a host is paused,
+   * because each replica on the host reports the pause.
+   */
   began(what: FaultInterval['what'], from: number, to: number, since: Micros): void {
     if (this.list.some((each) => isOpen(each, what, from, to))) return;
     this.list = [...this.list, { what, from, to, since, until: Infinity }];

@@ -18,7 +18,10 @@ export interface KeySubset {
   readonly has: (key: Key) => boolean;
   /** If true, includes payments on this service's accounts that clients sent through another service. */
   readonly hasFrontServices?: boolean;
-  /** @deprecated Like `hasFrontServices`, and adds a `bill` to the measures. */
+  /**
+   * @deprecated Use `hasFrontServices`. This has the same effect, and also adds the deprecated `bill` field to the
+   * measures.
+   */
   readonly isBilled?: boolean;
 }
 
@@ -126,7 +129,10 @@ const countOf = (closed: readonly OperationRecord[]): Availability => ({
   closed: closed.length,
 });
 
-/** True if staleness applies: a successful read, or a declined payment, which also reports a value. */
+/**
+ * True if the operation returned a value that could be stale. That is a successful read, or a declined payment, whose
+ * reply also reports the balance.
+ */
 const hasReadResult = ({ op, outcome, seen }: OperationRecord): boolean =>
   seen !== undefined && (outcome === 'declined' || (outcome === 'ok' && op.f === 'read'));
 

@@ -11,7 +11,7 @@ import type { World } from './world.ts';
 
 export interface Leaders {
   readonly service: string;
-  /** Number of elections won after the first. */
+  /** The number of elections won, not counting the first election. */
   readonly changes: number;
   /** Total and longest time without a leader. The initial election is excluded unless it never ended. */
   readonly leaderless: Micros;
@@ -22,7 +22,10 @@ interface Tally {
   hasLog: boolean;
   hadLog: boolean;
   elections: number;
-  /** The latest election's winner. `heardAt` is when it was last heard from, or became a valid leader. */
+  /**
+   * The winner of the latest election. `heardAt` is when another replica last heard from it, or when the last
+   * leaderless gap ended if that is later.
+   */
   leader: Slot | null;
   heardAt: Micros;
   /** Start of the current leaderless gap; null if there is a leader or none is needed. */
@@ -83,7 +86,8 @@ export class LeadershipMeter implements Observer {
     if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // If a leader is deposed without a visible fault, the gap starts when it was last heard from.
+    // The period without a leader has already begun if a fault was seen. Otherwise, count it from the time at which the
+    // old leader was last heard from.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;

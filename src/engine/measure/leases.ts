@@ -1,6 +1,6 @@
 /**
- * Tracks lease reads served while another leader may exist, because clock drift exceeds the configured bound (Raft
- * dissertation 6.4.1). Staleness of these reads is not a bug in Raft.
+ * Tracks reads that a Raft leader serves under its lease while another leader may exist, because clock drift exceeds
+ * the configured bound (Raft dissertation 6.4.1). If such a read is stale, that is not a bug in Raft.
  */
 import { SECOND } from '../model.ts';
 import { ByOperation } from '../history/by-operation.ts';

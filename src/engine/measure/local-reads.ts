@@ -34,7 +34,10 @@ export class LocalReads {
     return this.reads.get(id) !== undefined;
   }
 
-  /** Finds why the reader's replica had not applied the write. Null if the read was not local. */
+  /**
+   * For a stale read that a replica served from its own state, finds why that replica had not yet applied `write`.
+   * Returns null if the read was not served locally.
+   */
   causeOf(
     reader: OperationRecord,
     write: OperationRecord,
@@ -52,7 +55,8 @@ export class LocalReads {
     if (interval) return { kind: 'cut', cut: interval.cut, holder, ...about };
     const block = faults.blockBetween(source, slot, since, at);
     if (block) return { kind: 'cut', pair: [block.from, block.to], holder, ...about };
-    // A crash of the reader's replica counts too, because it must replay its log on restart.
+    // Blame a crash if the replica that took the write (`source`) was down, or the replica that served the read
+    // (`slot`). After a restart the latter is stale until it has replayed its log.
     const wasDown = faults.wasDown(slot, since, at) || faults.wasDown(source, write.invokedAt, at);
     return { kind: wasDown ? 'crash' : 'lag', ...about };
   }

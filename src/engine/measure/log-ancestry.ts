@@ -21,7 +21,8 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // Process the write that this one read from first: writes overlap, so it may come later in the history.
+      // This write built on the value of the write `seen`, so process `seen` first. Concurrent writes overlap, so
+      // `seen` may appear later in the history and not be processed yet.
       learn(seen);
       ancestry.descends(id, seen.id);
     }
@@ -39,7 +40,10 @@ export function learnLog(
   }
 }
 
-/** Adds the versions held by Raft replicas. They share one log, so each descends from the previous. */
+/**
+ * Adds the versions that Raft replicas hold to `ancestry`. The replicas share one log, so each version of a key
+ * descends from the one with the next lower timestamp.
+ */
 export function learnHeld(ancestry: Ancestry, stamps: Stamps, held: readonly HeldVersion[]): void {
   const latest = new Map<Key, VersionId>();
   for (const { key, value, stamp } of held.toSorted((a, b) => byStamp(a.stamp, b.stamp))) {

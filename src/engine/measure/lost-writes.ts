@@ -1,7 +1,7 @@
 /**
- * Detects lost writes: acknowledged writes that every live responsible replica has replaced with a non-descendant,
- * or that nothing holds any more. A loss is reported as it happens and never withdrawn. Raft services are tracked
- * only after a mode switch, since Raft's own invariants cover its log.
+ * Detects lost writes: acknowledged writes that nothing holds, or that all live replicas of the key replaced with a
+ * version not derived from them. Reports are final. Raft has its own invariants, so it is tracked only after a mode
+ * switch.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -78,15 +78,22 @@ export class LostWrites {
     return copy;
   }
 
-  /** Called on invocation. Records that a blind write descends from everything its client has seen. */
+  /**
+   * Called when an operation is invoked. For a blind write (one that does not read first), records that it descends
+   * from every version of the key that its client has seen.
+   */
   began(record: OperationRecord): void {
     if (record.op.f !== 'write' || this.slotsOf(record).length === 0) return;
     this.ancestry.begin(record.id, record.client, record.op.key);
   }
 
-  /** Called before a coordinator handles a request. A blind write overwrites the versions on the replicas `there`. */
+  /**
+   * Called before a coordinator handles a request. For a blind write (one that does not read first), records that it
+   * deliberately overwrites the versions now held by the replicas in `there`.
+   */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // An existing version means a retry through another coordinator, which may overwrite more versions.
+    // If this write's version is already on some replica, the request is a retry through another coordinator. The retry
+    // may overwrite further versions.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -95,11 +102,15 @@ export class LostWrites {
     if (isAgain) this.recheckKey(op.key);
   }
 
-  /** Called when an operation ends. Updates its session and checks whether the write is already lost. */
+  /**
+   * Called when an operation ends. Records which versions its client has now seen. If it was an acknowledged write,
+   * also checks whether that write is already lost.
+   */
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
-    // What a session has seen matters only if the scenario has blind writes.
+    // A blind write counts as replacing every version that its client has seen. So those versions need tracking only if
+    // the scenario has blind writes (`overwrites`).
     const { overwrites } = this.world;
     if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
@@ -154,7 +165,10 @@ export class LostWrites {
     for (const key of this.suspects.keys()) this.recheckKey(key);
   }
 
-  /** Called when messages carrying these versions arrive or are dropped, or their hints are deleted. */
+  /**
+   * Schedules a new check of whether these versions are lost. Called when a message that carries them arrives or is
+   * dropped, or when a hint that holds them is deleted.
+   */
   ended(versions: readonly VersionId[], history: History): void {
     if (this.suspects.size === 0) return;
     for (let i = 0; i < versions.length; i++) {
@@ -164,7 +178,10 @@ export class LostWrites {
     }
   }
 
-  /** Called after a replica handles an input; returns the new versions. `changed`: the keys to check, null for all. */
+  /**
+   * Called after a replica has handled an input. Checks the keys in `changed`, or all keys if it is null, and returns
+   * the newly created versions that it finds.
+   */
   stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
     const view = watched.replicas[slot];
     if (!view?.state) return NONE;
@@ -179,7 +196,8 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // Skip versions written by calls between services (Raft cannot lose them) and keys this replica does not own.
+      // Skip a version that is unchanged, or whose key this replica does not own. Also skip one written by another
+      // service's call: such writes go through Raft, which cannot lose them.
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -190,13 +208,16 @@ export class LostWrites {
       if (this.ancestry.born(version)) {
         newborn = appended(newborn, version);
         this.describeBirth(versionsOn(view)(key), version);
-        // Under Raft each version descends from the previous one, even if its write did not read it.
+        // Under Raft (`logged`), the log orders all writes. So a new version counts as descending from the previous
+        // one, even if its write did not read that version.
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // Take the version that this write read from replica state: the history lacks it for unacknowledged writes.
+      // Record that `version` is derived directly from the version `seen`, which is the one that its write read. `seen`
+      // is taken from the replica's state, because the history does not record it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // Leaving Raft applies several log entries at once, so `seen` was never observed. Link it to `before`.
+      // A switch away from Raft applies several log entries at once, so the version that this write read (`seen`) may
+      // never have been observed. Record it as descending from the replica's previous version (`before`).
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -223,8 +244,8 @@ export class LostWrites {
   }
 
   /**
-   * Decides whether the possibly lost writes in `toRecheck` are really lost. Call after any event that may affect
-   * one.
+   * Rechecks the acknowledged writes that are suspected of being lost (`toRecheck`), and decides which really are. Call
+   * it after any event that could change that answer.
    */
   settle(now: Micros, watched: LiveRunState, propagation: Propagation, causes: Causes): void {
     if (this.toRecheck.size > 0) this.decide(now, watched, propagation, causes);
@@ -247,7 +268,8 @@ export class LostWrites {
       const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
-      // Not lost yet: a crashed replica has the write, and after it restarts an update may still build on it.
+      // A write that a crashed replica still holds is not lost yet. After that replica restarts, a later update may be
+      // based on the write.
       if (this.isOnCrashedReplica(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
@@ -257,13 +279,17 @@ export class LostWrites {
     }
   }
 
-  /** Marks a replaced `version` and its ancestors as possibly lost, unless they survive on another replica. */
+  /**
+   * Called when `version` is overwritten on a replica. Marks it and the versions that it derives from as possibly lost,
+   * except those that survive on another replica.
+   */
   private suspectFrom(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // Stop at a write already found lost: its ancestors were marked as possibly lost along with it.
+      // Do not go past a write that is already known to be lost, because its ancestors were marked as possibly lost at
+      // the same time as it was.
       if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
       seen.add(v);
       if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
@@ -286,8 +312,8 @@ export class LostWrites {
   }
 
   /**
-   * Called when a replica stores `version`. Its ancestors are no longer possibly lost, and possibly lost writes older
-   * than every replica's version are queued for a recheck.
+   * Updates `suspects`, the writes that may be lost, when a replica stores `version`. Ancestors of `version` are
+   * cleared of suspicion. Suspects older than every replica's current version are queued for a recheck.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -354,7 +380,8 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Report a version with a later timestamp as the replacement, or else the newest that any replica holds.
+    // Choose the version to report as having overwritten the lost write: the first in `replaced` or, if that list is
+    // empty, the newest version that any replica holds.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -381,13 +408,16 @@ export class LostWrites {
       );
       if (crashed) return 'crash';
     }
-    // If the winning write finished before the lost one began, only clock skew can have made it win.
+    // `older` is true if the write that won under last-write-wins had finished before the lost write began. An older
+    // write can only have won because of clock skew.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if the winning write was built on a replica that had lost this write in a crash.
+    // `madeOf` lists the replicas that answered the winning write. If one of them had lost this write in a crash, the
+    // crash is the cause of the loss.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // If no replica ever held the write, its coordinator discarded it for a version with a later timestamp.
+    // `stamps` has no entry for a write that no replica ever stored. Such a write also lost by timestamp: its
+    // coordinator discarded it in favour of a version with a later timestamp.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

@@ -43,7 +43,10 @@ import type { LiveRunState, World } from './world.ts';
 
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
-/** The cause given to any violation in a Raft-only run: correct Raft has none, even during a partition. */
+/**
+ * The cause reported for any violation in a run that uses only Raft. Correct Raft has no violations, even during a
+ * partition, so the cause must be a bug.
+ */
 const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
@@ -57,7 +60,10 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** Same as `missed`, but null until some service can miss writes, to avoid notifying it of every event. */
+  /**
+   * The `missed` tracker of stale reads and lost writes, or null while no service is in a mode that can have them.
+   * Until then, events are not passed to it, which saves time.
+   */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
@@ -339,9 +345,11 @@ export class Measurer implements Observer {
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // If the whole run is linearizable, so is the part since the switch.
+    // `sinceSwitch` is a violation found in the operations since the last protocol switch. Ignore it if the whole run
+    // is linearizable, because that part must then be linearizable too.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Consult both checkers (whole run, and since the protocol switch): each can find violations the other misses.
+    // One checker covers the whole run (`inAll`), and another only the time since the last protocol switch
+    // (`underRule`). Take a violation from either, because each can find some that the other misses.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
@@ -380,7 +388,10 @@ export class Measurer implements Observer {
     return this.missed?.orderOf(a, b);
   }
 
-  /** Starts a new checking period (`epoch`) if the replicas have just converged after a heal. */
+  /**
+   * If the replicas have just converged after a partition healed, starts a new `epoch`: a period that has its own
+   * linearizability verdict and violation count.
+   */
   private turnEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;

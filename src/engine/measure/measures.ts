@@ -20,13 +20,22 @@ export interface ViolationCause {
   readonly kind: CauseKind;
   /** For the cause `cut`, if a message (`flight`) was dropped: index of the link on which it was dropped. */
   readonly fibre?: number;
-  /** For the cause `cut`, if no message was dropped: indices of the links that were cut at the time. */
+  /**
+   * The indices of the links that were cut at the time of the violation. Set if the cause is `cut` but no particular
+   * message was dropped.
+   */
   readonly cut?: readonly number[];
-  /** For the cause `cut`, if no message was sent: a replica that had the version but was cut off from the reader's. */
+  /**
+   * Set when the cause is `cut` and no message was sent. It is a replica that had the missed version but was cut off
+   * from the replica that served the read.
+   */
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
-  /** For the cause `cut`, if two hosts were blocked instead of a link being cut: their indices (from, to). */
+  /**
+   * Set if the cause is `cut` and the fault was a block on traffic between two hosts, not a cut link. Holds the indices
+   * of the sending and the receiving host.
+   */
   readonly pair?: HostPair;
   /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
   readonly waited?: 'held' | 'paused';
@@ -39,7 +48,10 @@ export interface ViolationCause {
   readonly missed?: VersionId;
   readonly reader?: OperationId;
   readonly replica?: ReplicaId;
-  /** The time that best shows the cause: when the message was dropped, or else when the reply was sent. */
+  /**
+   * The time to show when explaining the violation: when the missed message was dropped or, if none was dropped, when
+   * the reply was sent.
+   */
   readonly at?: Micros;
 }
 export interface FoundViolation extends Violation {
@@ -69,7 +81,10 @@ export interface Period {
   readonly until: Micros | null;
   /** Indices of the links that were cut when the period began. */
   readonly cut: readonly number[];
-  /** Requests that began and ended in the period, by partition side (id: its lowest site index). */
+  /**
+   * Availability on each side of the partition, counting the requests that began and ended in this period. A side's
+   * `id` is the lowest index among its sites.
+   */
   readonly sides: readonly (Availability & { readonly id: number })[];
   readonly byPlace: readonly Availability[];
 }
@@ -78,11 +93,17 @@ export interface SecondSummary {
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
-  /** Request counts by period index and side id. */
+  /**
+   * Counts of this second's requests, with one entry for each `side` of the partition in each `period`. A period is a
+   * span of time in which the partition does not change.
+   */
   readonly requests: readonly (Availability & { readonly period: number; readonly side: number })[];
 }
 
-/** Flag bits per operation: the availability definitions that count it, and the guarantees it broke. */
+/**
+ * Flag bits stored for each operation. `total`, `sticky` and `majority` say which definitions of availability count the
+ * operation. `stale` marks a stale read, and `session` a violated session guarantee.
+ */
 export const MARK = { total: 1, sticky: 2, majority: 4, stale: 8, session: 16 } as const;
 
 /** Cumulative message counts and replica divergence at one moment. */
@@ -92,7 +113,10 @@ export interface MeterSample {
   readonly sent: number;
   readonly serving: number;
   readonly lost: number;
-  /** Numbers of outdated live replicas (`behind`) and of divergent keys (`keys`), from replica state. */
+  /**
+   * `behind` is the number of running replicas with outdated data, and `keys` the number of keys on which replicas
+   * disagree. Both come from the replicas' actual state.
+   */
   readonly behind: number;
   readonly keys: number;
   /** Number of live replicas that lack the newest version, by service. Set only if there are several services. */
@@ -151,7 +175,7 @@ export interface ReplicaDivergence {
   }[];
 }
 
-/** Number of hints stored at `holder` for the unreachable `owner`, from replica state. */
+/** The number of hinted writes that replica `holder` is storing for the unreachable replica `owner`. */
 export interface HintsWaiting {
   readonly holder: Slot;
   readonly owner: Slot;
@@ -172,13 +196,22 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly periods: readonly Period[];
   /** Per-second summaries, only for seconds in which an operation ended. The last may be incomplete. */
   readonly seconds: readonly SecondSummary[];
-  /** Availability under each formal definition; see README.md. */
+  /**
+   * Availability under three definitions. `total` counts requests that reached a live replica, `sticky` those whose
+   * client's own replica is live, and `majority` those that reached a live replica connected to a majority.
+   */
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
   readonly verdict: Verdict;
   readonly violations: readonly FoundViolation[];
-  /** Linearizability of the operations begun since the last protocol switch, or of all if there was none. */
+  /**
+   * The linearizability verdict for only those operations that began after the last switch of protocol. If there was no
+   * switch, it covers all operations.
+   */
   readonly underRule: Verdict;
-  /** Linearizability since the latest of: the start, a mode switch, or convergence after a heal. */
+  /**
+   * The linearizability result for the current epoch. A new epoch begins at the start of the run, at each mode switch,
+   * and when the replicas converge after a partition heals.
+   */
   readonly epoch: {
     readonly since: Micros;
     readonly switched: boolean;

@@ -1,6 +1,6 @@
 /**
- * Tracks missed and lost writes and their causes, for services that run Dynamo or have switched mode. Raft's own
- * invariants cover Raft, so a Raft-only page does not load this module.
+ * Tracks missed and lost writes and their causes, for services that run Dynamo or have switched mode. Raft has its own
+ * invariant checks instead, so the app does not load this module while it runs only Raft.
  */
 import type { Violation } from '../checker/verdict.ts';
 import type { Growing } from '../history/chunked-list.ts';
@@ -66,7 +66,10 @@ export class MissedWrites {
     return copy;
   }
 
-  /** True once any service can miss a write. Until then, operations and messages need not be reported. */
+  /**
+   * True once any service may have replicas that miss a write. Until then, the caller need not report operations and
+   * messages to this class.
+   */
   get isConcerned(): boolean {
     return this.world.services.some((_, service) => this.mayMiss(service));
   }
@@ -107,7 +110,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // After a log fork, blame a rollback if the missed write was rolled back or no other cause was found.
+    // The log has forked. Attribute the violation to a rollback if the missed write was rolled back, or if the cause
+    // found so far is `bug`, which means that nothing else explains it.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -153,10 +157,12 @@ export class MissedWrites {
     if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
-    // Under Raft, the log order later decides which version a write replaces, so record nothing now.
+    // Under Raft, which version a write replaces is decided later, by its position in the log. So there is nothing to
+    // tell the lost-write tracker yet.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // A blind write overwrites the coordinator's version if it stores the key, else the reachable owners' versions.
+    // Find the replicas whose versions this write will overwrite. That is the coordinator, if it stores the key
+    // (`keeps`). Otherwise, for a blind write, it is the reachable replicas that store the key.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);
@@ -221,7 +227,10 @@ export class MissedWrites {
     this.undone = [...this.undone, ...gone];
   }
 
-  /** Called on a mode switch, after which each acknowledged write is either kept, superseded or lost. */
+  /**
+   * Called on a consistency mode switch. The switch decides the fate of every acknowledged write: it is carried over,
+   * has been superseded by a later write, or is lost.
+   */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedOver = new Map([...this.switchedOver, [service, now]]);
     this.causes.switched(service);
@@ -266,7 +275,8 @@ export class MissedWrites {
       const version = flight.carries[i]!;
       const key = history.operation(version)?.op.key;
       if (key === undefined) continue;
-      // A fallback replica always stores the hint, so the version counts as accepted.
+      // A replica that is not responsible for the key is a sloppy-quorum fallback. It always stores the version as a
+      // hint, so treat it as now holding that version.
       const held = protocol.responsible(state, key) ? protocol.held(state, key).id : version;
       this.propagation.arrived(flight, version, now, held);
     }

@@ -9,7 +9,10 @@ export interface Outage {
   readonly unanswered: readonly OperationRecord[];
 }
 
-/** A successful request ends an outage only if at least half of the requests in this window from it succeed. */
+/**
+ * A successful request ends an outage only if at least half of the requests in the period that starts with it also
+ * succeed. This is the length of that period.
+ */
 const RECOVERY_WINDOW: Micros = SECOND;
 
 type IsFailed = (request: OperationRecord) => boolean;
@@ -24,7 +27,8 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // `lead` is successes minus failures among the requests from the current one up to index `ahead`.
+  // A sliding window runs from the current request up to index `ahead`. `lead` is the number of successes in the window
+  // minus the number of failures.
   let [ahead, lead] = [0, 0];
   const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {
@@ -38,7 +42,10 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
   return outages;
 }
 
-/** The longest outage, taking reads and writes of each site and replica separately. `requests`: in invocation order. */
+/**
+ * Finds the longest outage. Requests are grouped by site, service, replica and read or write, and each group is
+ * searched on its own. `requests` must be in invocation order.
+ */
 export function longestOutageOf(
   requests: readonly OperationRecord[],
   isFailed: IsFailed = (request) => !isServed(request),

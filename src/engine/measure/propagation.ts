@@ -31,7 +31,7 @@ export interface Carrier {
   waits: Wait | null;
 }
 
-/** The mutable, unpacked record of the messages that carry a version. */
+/** The messages that carry one version, as mutable objects. `Packed` is the compact, read-only form of the same data. */
 interface Carried {
   /** Copy-on-write token of the instance that may mutate this record. Others must copy it first. */
   readonly pen: object;
@@ -43,9 +43,15 @@ interface Carried {
  * Per message: sender, receiver and flags in one integer, the arrival time, then optional fields.
  */
 type Packed = readonly number[];
-/** Flag: the packed message has its own id and send time. Otherwise it has the previous one's id + 1 and time. */
+/**
+ * Flag bit: this packed message record stores its own id and send time. Without the flag, its id is the previous
+ * record's id + 1 and its send time is the previous record's.
+ */
 const HAS_ID_AND_TIME = 1;
-/** Flag in a packed message record: the receiver kept another version, whose id follows as two small integers. */
+/**
+ * Flag bit in a packed message record. If it is set, the receiver kept a different version instead of the one
+ * delivered, and that version's id follows as two integers.
+ */
 const BEATEN = 2;
 const FLAGS = 4;
 /** Upper bound on the number of replicas. */
@@ -94,7 +100,10 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** Messages remembered per version and destination: the earliest ones and the latest. */
+/**
+ * The most messages recorded for one version and one destination replica. If there are more, the first two and the
+ * latest are kept.
+ */
 const REPEATS = 3;
 
 export class Propagation {
@@ -134,7 +143,10 @@ export class Propagation {
     if (carriers.every(isPlain)) this.carriers.set(version, pack(carriers));
   }
 
-  /** Records that a message is waiting at its destination. A second wait keeps the first start time. */
+  /**
+   * Records that a message has reached its destination but is held there undelivered. If it was already waiting, the
+   * original start time is kept.
+   */
   waiting(flight: Flight, why: Wait['why'], now: Micros): void {
     for (const version of flight.carries) {
       const carrier = this.carrier(version, flight);
@@ -202,7 +214,10 @@ function carrierOf({
   };
 }
 
-/** Removes the latest message to `to` if `REPEATS` are already recorded, to make room for the next. */
+/**
+ * At most `REPEATS` messages are recorded per destination. If replica `to` already has that many, removes the latest of
+ * them to make room for a new one.
+ */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {

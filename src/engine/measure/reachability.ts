@@ -8,7 +8,10 @@ export class ReplicaReachability {
   private readonly world: World;
   readonly cut: Set<number>;
   labels: readonly number[];
-  /** Host pairs that are blocked or held, as "fault from/to". */
+  /**
+   * The directed host pairs whose messages are being dropped (`block`) or held back (`hold`). Each entry names the
+   * fault and the two host indices, e.g. "block 0/2".
+   */
   private readonly parted: Set<string>;
   /** Cache of the replicas that each replica can reach. Cleared on every fault. */
   private known: (readonly ReplicaView[] | undefined)[] = [];

@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * For reads scheduled a fixed delay after another client's write, returns how many newer acknowledged writes each
- * missed, grouped by delay. `afterOf` gives a client's delay, or undefined if it makes no such reads.
+ * Some clients read a fixed delay after another client's write. For each such delay, returns a list with one number per
+ * read: how many acknowledged writes it missed. `afterOf` gives a client's delay, or undefined if it has none.
  */
 export function readBack(
   records: readonly OperationRecord[],

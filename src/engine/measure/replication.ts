@@ -8,7 +8,10 @@ import { branchOf } from './branches.ts';
 export interface ReplicationLag {
   /** Committed entries that the follower has not applied. */
   readonly entries: number;
-  /** Time since the oldest write that the follower has not applied was acknowledged. */
+  /**
+   * The lag as a duration: how long ago a client got the acknowledgement for the oldest write that this follower has
+   * not yet applied.
+   */
   readonly time: Micros;
 }
 
@@ -21,8 +24,8 @@ const leads = ({ state, protocol }: ReplicaView): boolean =>
   state !== undefined && protocol.facts(state).role === 'leader';
 
 /**
- * A service's leaders that are on different branches of its forked log; empty unless there are several. Two leaders on
- * one branch are not a split brain, since only one can commit.
+ * Detects a split brain: returns a service's leaders if forced failovers have left them on different forks of the log,
+ * and otherwise an empty list. Two leaders on the same fork do not count, as only one can commit.
  */
 export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly ReplicaView[] {
   const leaders = replicas.filter((replica) => leads(replica) && !replica.paused);
@@ -30,8 +33,8 @@ export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly Repli
 }
 
 /**
- * A replica's lag behind the leader of its log branch, even an unreachable one. Null if the replica is down or there is
- * no such leader.
+ * Returns how far a replica lags behind its leader, even if it cannot reach that leader. If the log has forked, this is
+ * the leader of its own fork. Null if the replica is down or has no such leader.
  */
 export function lagOf(
   replica: ReplicaView,

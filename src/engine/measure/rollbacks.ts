@@ -1,6 +1,6 @@
 /**
- * Finds the acknowledged writes missing from the surviving branch of a forked log. Recomputed from the current state,
- * because another branch may still win and restore them.
+ * Finds the acknowledged writes that were rolled back when a replicated log forked, because the surviving branch lacks
+ * them. The result is recomputed each time, since another branch may still win and restore them.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
@@ -13,7 +13,10 @@ import type { LiveRunState, World } from './world.ts';
 
 type Service = World['services'][number];
 
-/** Caches one object per lost write, so that the worker sends it to the main thread only once. */
+/**
+ * Keeps one `LostWrite` object per lost write. Because the object stays the same, the worker can tell that it has
+ * already sent it to the main thread.
+ */
 const described = new WeakMap<OperationRecord, LostWrite>();
 
 function describe(write: OperationRecord): LostWrite {
@@ -29,8 +32,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * The writes to `service` invoked from `since` on that no `counted` replica has in memory or on disk. A write made by a
- * call between services is reported as the client operation behind it.
+ * Returns the writes to `service`, invoked at or after `since`, that were rolled back: no replica selected by `counted`
+ * has them in memory or on disk. A call between services is reported as the client operation that caused it.
  */
 export function rolledBack(
   service: Service,

@@ -20,7 +20,10 @@ interface OpenSecond {
   readonly requests: (Count & { readonly period: number; readonly side: number })[];
 }
 
-/** The current period of unchanged reachability between sites. A side's id is its lowest site index. */
+/**
+ * The current period, during which the same sites can reach each other. Each side of a partition is identified by the
+ * lowest site index on it.
+ */
 interface OpenPeriod {
   readonly since: Micros;
   readonly cut: readonly number[];
@@ -132,7 +135,10 @@ export class SeriesMeter {
     return { since, cut, sideOf, sides, byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })) };
   }
 
-  /** The partition side to count an operation under: its replica's, or its client's if that side has no replica. */
+  /**
+   * Returns the partition side under which an operation is counted. That is the side of the replica that it was sent
+   * to, unless the client is on a side with no replicas, in which case it is the client's side.
+   */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;
     if (sides.length === 1) return sides[0]!;

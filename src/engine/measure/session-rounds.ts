@@ -7,14 +7,20 @@ import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { completionEvent } from '../history/recorder.ts';
 import type { Stamps } from './stamps.ts';
 
-/** Maximum replies and write invocations per batch: a few milliseconds of work. */
+/**
+ * Session guarantees are checked in batches of at most this many events (replies and write invocations). A batch takes
+ * a few milliseconds to check.
+ */
 const ROUND = 4096;
 
 export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
   private readonly broken: (record: OperationRecord) => void;
-  /** The operations waiting to be checked. Their events are not kept, to spare the garbage collector. */
+  /**
+   * The operations waiting to be checked in the next batch. Only their records are kept, not their history events,
+   * which reduces garbage collection.
+   */
   private readonly records: OperationRecord[] = [];
 
   /** `stamps` supplies versions' timestamps. `broken` is called for each operation that violates a guarantee. */
@@ -26,7 +32,8 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // Check the pending operations before a version's timestamp changes, so that the old timestamp is used.
+    // Operations are checked in batches, using their versions' timestamps. Finish the pending batch before any
+    // timestamp changes, so that it is checked against the old timestamps.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

@@ -10,7 +10,10 @@ const ERA = 2 ** 45;
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Timestamps by version. Null means unset, and that setting it must first call `beforeChange`. */
+  /**
+   * The timestamp of each version. A null entry means that the timestamp is not known yet and that `beforeChange` must
+   * be called before it is set.
+   */
   private stamps: ByOperation<Stamp | null>;
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
@@ -30,7 +33,10 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /** Ensures that `beforeChange` is called before this version's timestamp is next set. */
+  /**
+   * Notes that the caller depends on this version having no timestamp yet. If one is set later, `beforeChange` is
+   * called first.
+   */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }

@@ -30,12 +30,14 @@ export function readerOf(
     return subjectOfOrderConflict(violation, history, orderOf);
   }
   if (second === INITIAL) {
-    // The stale operation is the one that read the initial value after version `first` had been observed.
+    // The violation is that an operation read the initial value after version `first` had been observed. Find that
+    // stale operation at the end of a real-time edge.
     const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // The blamed operation is not the stale one here. Report the one that read the older version too late.
+    // The operation that revealed the violation (`blame`) is not the one that read stale data. Report as the reader the
+    // operation that read the older version after the newer one had taken effect.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
   }
   return { reader: history.operation(violation.blame), missed: second };
@@ -50,7 +52,8 @@ function subjectOfOrderConflict(
   const [a, b] = [history.operation(first!), history.operation(second!)];
   const wasOver = (one?: OperationRecord, other?: OperationRecord): boolean =>
     one !== undefined && other !== undefined && one.finishedIndex < other.invokedIndex;
-  // Order the two payments by real time, or by timestamp if they were concurrent.
+  // Decide whether the `first` version is the older one. Compare the two writes by real time, or by timestamp if they
+  // were concurrent.
   const isOlder = wasOver(a, b) || (!wasOver(b, a) && (orderOf(first!, second!) ?? -1) < 0);
   const shown = edges.find(({ from, why }) => from === second && why === 'reads-from');
   return isOlder || !shown

@@ -1,6 +1,6 @@
 /**
- * The replicas that count towards a majority: the voters under Raft, the key's owners under Dynamo. Membership can
- * change, so the newest configuration among the given replicas is used; any majority has a member that knows it.
+ * Finds the replicas that count towards a majority: the voters under Raft, the key's owners under Dynamo. Under Raft it
+ * uses the newest membership that the given replicas know; any majority includes one that knows it.
  */
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { VoterGroups, Key } from '../model.ts';
@@ -11,7 +11,8 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
     const known = protocol.deciders(state, key);
-    // Under Dynamo a key's owners never change.
+    // Under Dynamo (`versions`), the voters are the key's owners, which never change. Any replica's answer is therefore
+    // current.
     if (protocol.agreesBy === 'versions') return known;
     if (!newest || known.since > newest.since) newest = known;
   }

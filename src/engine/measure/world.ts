@@ -32,7 +32,10 @@ export interface World {
   readonly shows?: (service: string, key: Key, content: Content) => string;
   /** True if any client makes blind writes. */
   readonly overwrites: boolean;
-  /** Length of the run. Without a heal, convergence is measured from 10 s before its end. */
+  /**
+   * The length of the run. If no link is ever healed, the time that replicas take to converge is measured from 10 s
+   * before the end.
+   */
   readonly duration: Micros;
 }
 

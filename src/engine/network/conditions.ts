@@ -69,7 +69,10 @@ export class Conditions {
     return { loss, extra, stormUntil };
   }
 
-  /** Time to cross the link from `enter`, given its normal propagation and transmission times. */
+  /**
+   * Returns how long a message that enters the link at time `enter` takes to cross it, including any storm or added
+   * delay. `usual` is the normal propagation time and `onTheWire` the normal transmission time.
+   */
   crossing(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
     if (this.isPlain(fibre)) return usual + onTheWire;
     const { extra } = this.setting(fibre, enter);

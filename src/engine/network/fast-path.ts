@@ -16,14 +16,20 @@ export interface FastPathHop {
   readonly delay: Delay;
   /** Extra delay for a link between regions. */
   readonly remote: Micros;
-  /** Precomputed hash prefix of this link's random draws. */
+  /**
+   * Random delays are computed by hashing. This is the part of the hash that is the same for all messages on this link,
+   * computed once in advance.
+   */
   readonly prefix: number;
 }
 
 const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
   setKey(from, to, classIndex, reason.cause, index);
 
-/** Samples the current message's delay on one link. Call `drawFor` first to select the message. */
+/**
+ * Draws the random delay of a message on one link. The draw depends on the message, which must have been selected
+ * beforehand by a call to `drawFor`.
+ */
 const crossing = ({ delay, remote, prefix }: FastPathHop): Micros =>
   unboxed(Math.max(1, sampleDelay(delay, keyedDraw(prefix))) + remote);
 

@@ -57,7 +57,10 @@ export class FibreNetwork implements Network {
   private table: RoutingTable;
   /** Paths computed from `table`, with the same indexing. Clones share the cache until the table changes. */
   private pathCache: (LinkPath | undefined)[];
-  /** Cache of fault-free paths, cleared when a link changes. Null if a path needs full planning. */
+  /**
+   * Caches the routes on which no link has a fault, so that messages on them skip hop-by-hop planning. An entry is null
+   * if its route does not qualify. The cache is cleared when a link changes.
+   */
   private fastPaths: (FastPath | null | undefined)[];
   private readonly conditions: Conditions;
   private readonly hasDuplication: boolean;

@@ -28,7 +28,10 @@ export interface PathSpec {
 interface Path extends PathSpec {
   /** Expected latency of the shortest route over the links. */
   readonly distance: number;
-  /** The path's key for random draws. Negative, so that it cannot collide with a link's index. */
+  /**
+   * Identifies this path in random latency draws. Links use their index for that, so a path's id is negative to avoid
+   * collisions.
+   */
   readonly entity: number;
 }
 

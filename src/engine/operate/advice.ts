@@ -59,13 +59,16 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites }: S
   return all;
 }
 
-/** Relative differences between two configurations' results below this are ignored, as they may be chance. */
+/**
+ * Two configurations count as equally good if their results differ by less than this fraction, since such a small
+ * difference may be chance.
+ */
 const MARGIN = 0.1;
 const PER_HARM = 2;
 
 /**
- * The alternatives that reduce unanswered or inconsistent requests and break no guarantee, best first. An invalid
- * alternative has null in `results`.
+ * Recommends, best first, the alternative configurations that have fewer unanswered or inconsistent requests and break
+ * no guarantee. `results` holds each alternative's outcome, or null if it is invalid.
  */
 export function adviceOf(
   incident: Incident,

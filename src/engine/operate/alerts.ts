@@ -12,7 +12,10 @@ export interface Alert {
   cleared: Micros | null;
   /** The monitored metric's highest value while the alert was firing. */
   peak: number;
-  /** False for a false alarm: a suspicion alert although no suspected replica had a fault. */
+  /**
+   * False if the alert is a false alarm: it reported replicas as suspected of having failed, but none of them had a
+   * fault.
+   */
   isTrue: boolean;
 }
 

@@ -37,7 +37,10 @@ function rateOf({ clients }: Scenario, at: Micros): number {
   return rates.reduce((a, b) => a + b, 0);
 }
 
-/** Adds traffic if the request rate is below `RATE_MIN`: more background clients, or else requests by manual ones. */
+/**
+ * Adds traffic to the run if its request rate is below `RATE_MIN`. It adds background clients if it can, and otherwise
+ * schedules requests from the clients that the user normally controls.
+ */
 function withTraffic(calm: Calm, start: Micros): Calm {
   const { run, scenario } = calm;
   if (rateOf(scenario, start + FROM) >= RATE_MIN) return calm;
@@ -71,7 +74,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // A client sends one request at a time, so its interval between requests must exceed its timeout.
+  // The load can be raised by adding clients or, failing that, by making them faster. A client sends one request at a
+  // time, so faster clients work only if their interval between requests still exceeds their timeout.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -97,7 +101,10 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
   };
 }
 
-/** The minority side of a partition: `places[0]` and its neighbours, with at most half of the hosts in `peers`. */
+/**
+ * Chooses the places to cut off as the minority side of a partition. Starts with `places[0]` and adds adjacent places,
+ * as long as the side holds at most half of the hosts in `peers`.
+ */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
   const touches = ({ sites }: Place): boolean => {
@@ -187,7 +194,7 @@ export function planBattery(given: Run): BatteryPlan {
     add('partial-partition', ids([home, other]), apart(home, other, span));
     add('one-way', ids([home, other]), apart(home, other, span, true));
   }
-  // One-way partition: another service receives the calls, but its replies are lost.
+  // Add a one-way partition between services: the called service receives the calls, but its replies are lost.
   const callee = places.find((place) => !ofPeers.includes(place));
   if (callee) add('one-way', ids([callee, home]), apart(callee, home, span, true));
   add('cascade', majority, crashes(majority, from, every, to));
@@ -195,7 +202,8 @@ export function planBattery(given: Run): BatteryPlan {
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
-  // Without a service time, load cannot slow a host down, so a load test would always pass.
+  // Plan load tests only if some host or service takes time to process a request (`serviceMicros`). Otherwise load
+  // cannot slow anything down, and the test would always pass.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
     (one) => one.serviceMicros,
   );

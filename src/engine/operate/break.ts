@@ -14,13 +14,19 @@ import { Watch } from './watch.ts';
 
 interface Trial {
   readonly seed: number;
-  /** Each fault affects one link or one host, so their count measures the size of the counterexample. */
+  /**
+   * The faults to inject. Each affects a single link or host, so the length of this list is a fair measure of how small
+   * a counterexample is.
+   */
   readonly faults: readonly Fault[];
   readonly requests: readonly Intervention[];
 }
 
 const GRAIN: Micros = 100_000;
-/** Faults start after the first election, and the run outlasts the last repair so that replicas can converge. */
+/**
+ * A random fault starts between `FIRST` and `LAST_START`, by when a leader has been elected, and lasts at most
+ * `LONGEST`. The run goes on until `END`, so that the replicas can converge after the last repair.
+ */
 const [FIRST, LAST_START, LONGEST, END] = [2 * SECOND, 3 * SECOND, 6 * SECOND, 12 * SECOND];
 const FAULTS_MAX = 4;
 const PHONES_MAX = 4;
@@ -92,7 +98,7 @@ function drawFaults(
   return [...faults.values()];
 }
 
-/** Interval between a client's requests when searching for an outage. */
+/** The interval between one client's requests in the runs generated to search for an outage. */
 const RETRY = 5 * GRAIN;
 
 /** Generates simultaneous client requests. Unless the goal is an outage, they share a key, to provoke a conflict. */
@@ -152,9 +158,8 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Shrinks a counterexample: removes faults and requests, then shortens faults, while it still reaches `goal`. For an
- * outage, all cuts share one time span and a client keeps all its requests or none, so that an idle gap or two separate
- * failovers cannot pass for one outage.
+ * Drops faults and requests and shortens faults, while the run still meets `goal`. For an outage, cuts share one time
+ * span and a client keeps all its requests or none, or an idle gap or two failovers could look like one outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -195,7 +200,10 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   return trial;
 }
 
-/** Searches random runs, yielding after each. After finding a failure, it tries only runs with fewer faults. */
+/**
+ * Searches random runs for faults that cause the failure named by `goal`, and yields its progress after each run. Once
+ * it has found such a run, it tries only runs with fewer faults.
+ */
 export function* searchForBreak({
   run: given,
   goal,
@@ -203,7 +211,8 @@ export function* searchForBreak({
   from = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
-  // If two manual clients share a key, turn off the background clients to get a smaller counterexample.
+  // If two user-controlled clients share a key, they can conflict on their own. Then turn off the background clients,
+  // to get a smaller counterexample.
   const phones = phonesOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =

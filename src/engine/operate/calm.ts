@@ -1,4 +1,7 @@
-/** Prepares a run for fault injection: removes its existing faults and builds requests for manual clients. */
+/**
+ * Prepares a run for fault injection. It removes the run's existing faults, and builds requests for the clients that
+ * have no workload of their own.
+ */
 import { SECOND } from '../model.ts';
 import type { Change, Micros } from '../model.ts';
 import { keyActForms, payeesOf, refusedBy } from '../scenario/key-operations.ts';
@@ -36,7 +39,8 @@ export function calmOf(given: Run): Calm {
   const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
-  // If there are few faults, disable each with a setting: editing the scenario would lengthen the share link.
+  // Disable a small number of faults with one setting each. A modified scenario would have to be embedded whole, which
+  // makes the share link longer.
   if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
@@ -81,7 +85,10 @@ export function phoneRequestOf(
   return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }
 
-/** When generated faults may start: a whole second, shortly before the first client workload begins. */
+/**
+ * The time at which the first client workload starts, rounded down to a whole second, minus one second. Generated
+ * faults may start from then on.
+ */
 export function trafficStartOf({ clients, duration }: Scenario): Micros {
   const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
   const first = Math.min(...starts);

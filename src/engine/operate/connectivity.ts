@@ -62,7 +62,10 @@ export class Connectivity implements Observer {
     return this.epochs.slice(indexAt(from), indexAt(to) + 1);
   }
 
-  /** Start of the latest unbroken period in which the predicate `holds` was true; null if it ended by `after`. */
+  /**
+   * Finds the most recent continuous period in which `holds` was true, and returns its start. Returns null if there is
+   * none, or if it ended at or before the time `after`.
+   */
   lastBegan(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
     if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;

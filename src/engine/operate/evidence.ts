@@ -23,7 +23,10 @@ export interface RequestEvidence {
 export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
-  /** Ascending times of message problems, by service and `Mishap`. Includes heartbeats, which belong to no request. */
+  /**
+   * The times, in ascending order, at which messages were lost, rerouted and so on, keyed by service and `Mishap`.
+   * Unlike the records per request, these include heartbeats.
+   */
   private readonly times = new Map<string, Micros[]>();
 
   constructor(connectivity: Connectivity) {

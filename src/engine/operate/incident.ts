@@ -24,7 +24,10 @@ export interface Cause {
   readonly class: IncidentClass;
   readonly reason: UnansweredReason | AnswerAnomaly;
   readonly operations: OperationId[];
-  /** When the group's first request was sent, and by which client. */
+  /**
+   * `first` is the time at which the earliest request with this cause was sent, and `client` is the client that sent
+   * it.
+   */
   readonly first: Micros;
   readonly client: string;
   last: Micros;
@@ -39,7 +42,10 @@ export interface SiteImpact {
   readonly longestOutage: Micros;
 }
 
-/** A period in which host `by` suspected the hosts `of`. `of` is empty for a leader that lost its majority. */
+/**
+ * A period in which the host `by` suspected that the hosts in `of` had failed. `of` is empty if `by` was a leader that
+ * noticed only that it had lost its majority.
+ */
 export interface HostSuspicion {
   readonly by: string;
   readonly of: string[];
@@ -51,8 +57,8 @@ export interface HostSuspicion {
 export interface Incident {
   readonly at: Micros;
   /**
-   * Number of finished requests. `wrong` counts those that were `unanswered` or `inconsistent`, and `classes` breaks
-   * `wrong` down by category.
+   * `requests` is the number of finished requests. `wrong` counts those that went badly, by being `unanswered` or
+   * `inconsistent`. `classes` breaks `wrong` down by category.
    */
   readonly requests: number;
   readonly wrong: number;
@@ -71,7 +77,10 @@ export interface Incident {
   readonly broken: readonly string[];
   /** The scenario's invariants that were violated, whether or not the run's mode guarantees them. */
   readonly breached: readonly InvariantResult[];
-  /** One request may count as a violation, a stale read and a lost write at once. */
+  /**
+   * The number of consistency violations. The same request may also be counted as a stale read or a lost write, so
+   * these counts overlap.
+   */
   readonly violations: number;
   readonly staleReads: number;
   /** The first consistency violation: when it was detected, and the clients whose replies prove it. */
@@ -84,7 +93,10 @@ export interface Incident {
   /** Number of writes lost to a crash rather than to a write conflict. */
   readonly lostInCrashes: number;
   readonly longestLeaderless: Micros | null;
-  /** The longest outage during which the replica could reach everything that its requests needed. */
+  /**
+   * The longest outage that the network did not force, because the replica could reach everything that its requests
+   * needed.
+   */
   readonly longestAvoidableOutage: Micros;
   /** The p99 latency of successful requests. */
   readonly p99: Micros | null;
@@ -92,7 +104,10 @@ export interface Incident {
 
 const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
 
-/** Faults this close together are simultaneous: those made while a run is paused are a microsecond apart. */
+/**
+ * Faults at most this far apart count as simultaneous. Some tolerance is needed, because faults that the user injects
+ * while playback is paused get times one microsecond apart.
+ */
 const INSTANT: Micros = 1000;
 
 function eventsOf(

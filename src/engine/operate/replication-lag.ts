@@ -41,7 +41,10 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** By service and replica: the data that the replica has yet to catch up with, oldest first. */
+  /**
+   * For each service and replica, the states that other replicas had at earlier samples and that this replica has not
+   * reached yet, oldest first.
+   */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 
@@ -62,7 +65,8 @@ export class LagSampler implements Observer {
       const running = replicas.filter(({ state, outdated }) => state && !outdated);
       if (running.length < 2) continue;
       const isReached = targetOf(running);
-      // A replica lags as long as others hold hints for it, even if its own timestamps are newer.
+      // A replica counts as lagging while other replicas hold hints (undelivered writes) for it, even if it has newer
+      // timestamps than they do.
       const hinted = new Set(
         running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
       );

@@ -26,7 +26,10 @@ interface Message {
   readonly epoch?: number;
 }
 
-/** A follower restarts its election timer on these, unless their term is old or their takeover epoch is another. */
+/**
+ * The leader's messages that make a follower restart its election timer. They do not if their term is old, or if they
+ * belong to a different epoch (each forced takeover starts one).
+ */
 const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
 export class Suspicions implements Observer {
@@ -55,7 +58,8 @@ export class Suspicions implements Observer {
     else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
-    // From now on its election timer only counts down the takeover's delay.
+    // After a forced takeover, this replica's election timer only counts down the takeover's delay. Forget the leader
+    // that it followed, so that the timeout is not recorded as suspecting that leader.
     else if (kind === 'took-over') this.followed.delete(by);
   }
 
@@ -73,7 +77,8 @@ export class Suspicions implements Observer {
 
   delivered({ from, to, kind, sentAt }: Flight): void {
     if (to < 0 || from < 0) return;
-    // Under Raft, only replication messages count: a vote does not show that a leader is still active.
+    // Under Raft, only replication messages and their replies count as hearing from a peer. A vote message does not
+    // show that a leader is still active.
     const isSign =
       FROM_LEADER.has(kind) ||
       kind === 'append-entries-reply' ||
@@ -95,7 +100,10 @@ export class Suspicions implements Observer {
     return services[slots[slot]!.service]!.slots[replica]!;
   }
 
-  /** Start of the fault that justifies `by` suspecting `of`, even if it is over by now; null if there is none. */
+  /**
+   * Replica `by` suspects that replica `of` has failed. Returns the start time of the real fault that justifies the
+   * suspicion, even if that fault has ended, or null if there was none.
+   */
   private faultOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
     const silentSince = this.heard[by]![of] ?? 0;
@@ -104,14 +112,15 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // Suspecting a reachable leader is also justified if it stepped down after losing its majority.
+    // No fault separates follower `by` from its leader `of`. The suspicion is still justified if that leader stepped
+    // down because a fault cut it off from its majority.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }
 
-  /** When a fault cut the leader `by` off from its majority; null if none did. */
+  /** Returns the time at which faults cut the leader `by` off from a majority of the voters, or null if they have not. */
   private majorityLostAt(by: Slot): Micros | null {
     const { protocol, state, id: self } = this.replicas()[by]!;
     const times = protocol.deciders(state!, '').groups.flatMap((voters) => {

@@ -17,7 +17,10 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Failure reasons that are not a business limit refusing the request. */
+/**
+ * The failure reasons that mean the system was unavailable. Any other reason means that a business limit refused the
+ * request.
+ */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -26,7 +29,8 @@ function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord
 }
 
 /**
- * What the replica needs for a read or write of the key but cannot reach in the network state `epoch`; null if nothing.
+ * Why the replica `slot` cannot serve a read or write of `key` while the network is in state `epoch`: it cannot reach a
+ * quorum, or cannot reach the leader. Null if it can reach all that it needs.
  */
 function lackOf(
   { simulation, connectivity }: Watched,
@@ -50,7 +54,10 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** Why an unanswered request failed, if its replica could not reach something it needed; otherwise null. */
+/**
+ * Returns why a request went unanswered, if the cause was that something it needed was down or unreachable, such as its
+ * replica, the leader or a quorum. Otherwise returns null.
+ */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -65,7 +72,8 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // A replica may need a larger quorum than its mode implies, for example if a policy raised the consistency level.
+    // Also check the quorum size that the replica's reply asked for. It can exceed what the mode implies, for example
+    // if an adaptive policy raised the consistency level.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -80,9 +88,15 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
 }
 
-/** Queueing is blamed for a timeout if it takes at least this fraction of the time that the client waited. */
+/**
+ * A timeout is attributed to queueing if a service's backlog, as a waiting time, exceeded this fraction of the time
+ * that the client waited.
+ */
 const QUEUE_SHARE = 0.1;
-/** For about this long, a lost message can stall its connection or cause a failure suspicion or an election. */
+/**
+ * How long, in microseconds, a lost message can still have effects: a stalled connection, a peer suspected of having
+ * failed, or an election.
+ */
 const AFTER_LOSS = 2_000_000;
 
 /** Why a request went unanswered although everything that it needed was reachable. */
@@ -111,7 +125,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if messages were recently dropped by `mishap`, unless an election after a fault explains the failure.
+  // True if `mishap`, such as a full queue, dropped messages shortly before or during the request. False if an election
+  // was in progress while a replica was unreachable, since that explains the failure better.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

@@ -31,7 +31,8 @@ export interface BatteryPlan {
 }
 
 /**
- * Test verdicts, worst first. `untested`: the failure does not apply to the scenario, or its run had no reply to check.
+ * The verdicts of a fault injection test, worst first. `untested` means that the fault does not apply to the scenario,
+ * or that the run produced no reply to check.
  */
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
@@ -81,7 +82,10 @@ export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'bu
 export interface ChecklistAnswer {
   readonly name: (typeof ASKED_OF_RUNS)[number];
   readonly answer: 'yes' | 'no' | 'unknown';
-  /** The run that decides this checklist item: the worst of its test runs. */
+  /**
+   * The test run on which this checklist item's answer is based. If several runs test the item, it is the one with the
+   * worst result.
+   */
   readonly run: BatteryRun | null;
   /** The value measured for this checklist item. `limit` is its target. */
   readonly value: number | null;
@@ -92,7 +96,10 @@ export interface ChecklistAnswer {
 export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
   (requests - unanswered) / (requests + waiting || 1);
 
-/** The site with the lowest fraction of requests answered. `site` is null if the overall fraction is lower still. */
+/**
+ * Returns the site with the lowest fraction of requests answered, and that fraction. If the fraction for the whole run
+ * is even lower, returns that instead, with `site` null.
+ */
 export const worstSiteOf = (incident: Incident) =>
   [
     ...incident.sites.map(({ site, requests, unanswered }) => ({

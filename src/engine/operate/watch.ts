@@ -28,7 +28,10 @@ export interface TickSample {
 export class Watch {
   readonly simulation: Simulation;
   readonly ticks: TickSample[] = [{ lag: 0, backlog: [], isSlowed: false }];
-  /** Reason for each unanswered request whose replica could not reach a replica or service it needed. */
+  /**
+   * Maps each unanswered request to the reason, but only if its replica could not reach another replica or a service
+   * that the request needed.
+   */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
   connectivity!: Connectivity;
   suspicions!: Suspicions;

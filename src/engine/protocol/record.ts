@@ -31,7 +31,10 @@ export interface Levels {
 /** The protocol and levels that a mode selects. Modes are listed in modes.ts. */
 export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
-  /** Whether the mode has no quorum sizes, fixed ones, or user-chosen ones (which other modes do not inherit). */
+  /**
+   * Where the mode's quorum sizes come from: it has none (`none`), they are preset (`fixed`), or the user sets them
+   * (`chosen`). Sizes that the user sets do not carry over to other modes.
+   */
   readonly numbers: 'none' | 'fixed' | 'chosen';
 }
 
@@ -48,7 +51,10 @@ export interface ProtocolSetup<Settings extends object = object> extends Levels 
   asked(): readonly ReplicaId[];
   /** How long a client waits for a reply; Infinity if the caller is not a scenario client. */
   readonly deadlineOf: (client: ClientId) => Micros;
-  /** A random number in [0, 1), fixed per run, service and purpose. 0 outside a run. */
+  /**
+   * Returns a random number in [0, 1) that is always the same for a given run, service and purpose (`what`). Returns 0
+   * when the setup is not part of a run.
+   */
   draw(what: string): number;
 }
 
@@ -75,15 +81,18 @@ export interface UpstreamDefault {
   readonly id: string;
   /** The modes in which the simulator's default differs from the real system's. */
   readonly modes: readonly string[];
-  /** The real system, such as etcd or Cassandra. */
+  /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
-  /** Which modes look better because of this difference: `this` (those in `modes`), `others` or `nobody`. */
+  /**
+   * Which modes look better than they would with the real system's default: `this` means those listed in `modes`,
+   * `others` means the remaining modes, and `nobody` means none.
+   */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real default. Null if no setting can, so it is only documented. */
   readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
 }
 
-/** Service settings to apply. `own` holds the protocol-specific ones. */
+/** The service settings that reproduce a real system's default. `own` holds those that are specific to the protocol. */
 export interface UpstreamFields extends Partial<Pick<Levels, 'read' | 'write'>> {
   readonly own?: object;
 }
@@ -103,15 +112,24 @@ export interface RunningRecord {
   readonly blocks?: (state: object) => ReplicaBlocks;
   /** The replicas that store this key. */
   readonly keepers: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /** The replicas configured to vote on this key. Used when no replica is up to report the current set. */
+  /**
+   * The replicas that vote on this key according to the initial configuration. This is the fallback when no replica is
+   * up to report the current voters.
+   */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /** Whether each replica could read and write if it reached only `joined`. If absent, a majority is required. */
+  /**
+   * For each replica, whether it could read and write `key` if it could reach only the replicas in `joined`. If a
+   * protocol omits this function, reads and writes are assumed to need a majority.
+   */
   readonly powers?: (
     setup: ProtocolSetup,
     key: Key,
     joined: readonly ReplicaId[],
   ) => readonly ReadWriteAbility[];
-  /** The staleness bound that this replica would report now. Null if too stale to serve; undefined if bounds are off. */
+  /**
+   * Returns an upper bound on how stale this replica's data is now. Returns null if the data is too stale to serve, and
+   * undefined if the service does not track staleness.
+   */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
   /** For log-based protocols: true if replicas serve reads locally, so they may be stale. */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
@@ -123,9 +141,15 @@ export interface RunningRecord {
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /** The new configuration for a replica that already runs this protocol and keeps its state; null for no change. */
+  /**
+   * Used for a replica that already runs this protocol: the replica keeps its state and gets this new configuration.
+   * Null if its configuration does not change.
+   */
   readonly again: Successor | null;
-  /** Builds the successor of a replica that ran another protocol, from the `versions` that it held. */
+  /**
+   * Builds the new protocol's setup for a replica that ran a different protocol until the switch, starting from the
+   * data that it held (`versions`).
+   */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
@@ -148,11 +172,14 @@ export interface ProtocolRecord<Settings extends object = object>
   >;
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
-   * The most messages that one heartbeat and one request cause, for validating the traffic limit. Default: one message
-   * per peer, and one round trip per replica.
+   * Upper bounds on the messages caused by one heartbeat and by one request, used to reject scenarios with too much
+   * traffic. By default, a heartbeat costs one message per peer and a request one round trip per replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
-  /** Upper bound on the time that replicas need to converge without faults, by their own clocks. */
+  /**
+   * An upper bound on the time that the replicas need to converge when there are no faults, as measured by their own
+   * (possibly drifting) clocks.
+   */
   readonly settles: (setup: ProtocolSetup) => Micros;
   /** Returns `config` with new read and write consistency levels. Absent if the protocol has none. */
   readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;

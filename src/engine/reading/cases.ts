@@ -28,21 +28,27 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** The operations behind this case; empty if it concerns an account's balance. */
+  /**
+   * The operations that make up this case, which is one occurrence counted by a metric. Empty if the case is about an
+   * account's balance.
+   */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
-  /** For an overdraft: the balance before its payments. */
+  /** If this case is an overdraft, the account's balance before the payments that overdrew it. */
   readonly before?: number | undefined;
-  /** For a late payment: when it was posted. */
+  /** When the payment was applied to the account. Set only for a payment that was applied late. */
   readonly postedAt?: Micros | undefined;
 }
 
 export interface CaseGroup {
   readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
-  /** `count` and `amount` cover all of the group's cases, including those not listed. */
+  /** The number of cases in the group. Like `amount`, it covers all of them, even those left out of `listed`. */
   readonly count: number;
   readonly amount: number;
-  /** Cases with user or scripted operations come first, then the others in time order. */
+  /**
+   * The cases to list. Those that involve a request made by the user or a script come first. The rest follow in time
+   * order.
+   */
   readonly listed: readonly Case[];
 }
 
@@ -87,7 +93,8 @@ const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // A metric measured in a different run has no operations in this run's history.
+  // A metric can refer to another simulation run, for comparison. Such a metric has no operations to list from this
+  // run's history.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations

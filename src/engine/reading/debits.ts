@@ -1,4 +1,7 @@
-/** Finds the payments included in a balance by following its versions back to the initial one. */
+/**
+ * Finds which payments a balance reflects, by following the chain of versions from the current one back to the initial
+ * one.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { INITIAL, amountOf } from '../model.ts';
 import type { Value } from '../model.ts';
@@ -7,7 +10,10 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/** Caps the search for applied payments, which branches at each payment with an unknown outcome. */
+/**
+ * The step limit of the search that works out which payments were really debited. It is needed because the search
+ * branches at every payment whose outcome is unknown.
+ */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>
@@ -16,7 +22,10 @@ export const paidBy = ({ op }: OperationRecord): number =>
 const changeBy = (one: OperationRecord): number =>
   one.op.f === 'update' && one.op.change.kind === 'add' ? amountOf(one.op.change) : -paidBy(one);
 
-/** Rupees debited for `client` while the balance went from `first` to `newest`; null if that is ambiguous. */
+/**
+ * The rupees that `client`'s payments took out of a wallet between its initial balance (`first`) and its `newest`
+ * version. Returns null if the history does not determine a single amount.
+ */
 function takenFrom(
   client: number,
   updates: readonly OperationRecord[],
@@ -48,7 +57,10 @@ function takenFrom(
   return found.size === 1 ? [...found][0]! : null;
 }
 
-/** Rupees that the client's payments have taken from the newest balance on any running replica. */
+/**
+ * Returns how many rupees of this client's payments are reflected in the account's balance. It uses the newest version
+ * of the balance that any running replica holds.
+ */
 export function debited(
   run: Simulation,
   { service, key, client }: ScenarioFocus & { client: string },

@@ -52,7 +52,10 @@ export function otherRun(
   };
 }
 
-/** Supplies the run that a measurement with its own `mode` or `strategy` needs, simulated to the current time. */
+/**
+ * A measurement may ask for a different `mode` or `strategy` than `simulation` has. This function returns a simulation
+ * with that mode or strategy, advanced to the same time.
+ */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -96,7 +99,10 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
   }
 }
 
-/** Caches the comparison runs that these metrics need, so that each mode or strategy is simulated once. */
+/**
+ * Some metrics are measured on a rerun under another mode or strategy. Returns a function that provides those reruns,
+ * and caches them so that each is simulated only once.
+ */
 function sharedRuns(readings: readonly Reading[]): OtherRuns {
   const runs = new Map<string, Simulation>();
   const keyOf = ({ strategy, mode }: OtherRun): string => JSON.stringify([strategy, mode]);

@@ -51,7 +51,10 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 const finished = (run: Simulation, filter: Filter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/** Finds the stale reads of registers. The result's `by` is how long a read's value had been out of date. */
+/**
+ * Returns the stale reads of register keys as `reads`, and a function `by` that gives how long a read's value had been
+ * out of date.
+ */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
   const reads = selectOperations(run, filter).filter(
@@ -76,7 +79,10 @@ const contents = (run: Simulation, filter: ReplicaFilter) =>
     }),
   );
 
-/** The converged value of each selected key. Null if no key is selected or one has no running replica. */
+/**
+ * Returns, for each key that `filter` selects, the value to which its replicas would converge. Returns null if no key
+ * is selected, or if a selected key has no running replica.
+ */
 export function storedAt(run: Simulation, filter: ReplicaFilter) {
   const keys = keysOf(run, filter);
   if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0)) return null;
@@ -137,7 +143,10 @@ export const OBSERVED: readonly Measure[] = [
   'convergenceTime',
 ];
 
-/** The function that computes each measure on `run`. `own` is the caller's run, which may be a different one. */
+/**
+ * For each measure, the function that computes it on `run`. `own` is the run that asked for the metric. The two differ
+ * when the metric is about another mode or strategy.
+ */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;
 } = {

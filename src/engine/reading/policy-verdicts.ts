@@ -7,7 +7,10 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/** Activating a policy rule was needless if, without the policy, no request would have failed within this time. */
+/**
+ * A policy rule's activation is rated needless if, in the same run without the policy, no request fails within this
+ * time after it.
+ */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;
@@ -26,7 +29,10 @@ export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   });
 }
 
-/** Keeps the changes that the policy chose, dropping those where a crash or mode switch ended a rule. */
+/**
+ * Keeps the rule changes that the policy itself decided on. Drops those in which a rule ended only because of a crash
+ * or a mode switch (`seen` is null).
+ */
 export const decided = (changes: readonly PolicyChange[]): readonly PolicyChange[] =>
   changes.filter(({ seen }) => seen !== null);
 
@@ -62,12 +68,14 @@ export function countVerdicts(
   for (const { service, replica, changes } of changesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);
     const own = outagesOf(failuresAt(run, service, replica));
-    // Keep only the failures that also occur with the policy; it prevented the others.
+    // `without` holds the failure times of a run without the policy. Keep those that coincide with an outage in the run
+    // with the policy (`own`), since the policy prevented the rest.
     const inBoth = without.filter((at) =>
       own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
     );
     let isBlind = false;
-    // Visit each period with no policy rule active, and the change that ended it, if any.
+    // Loop over the periods in which no policy rule was active. Each lasts until the next entry in `changes`, if there
+    // is one.
     for (const [index, start] of [{ time: 0, rule: null }, ...changes].entries()) {
       if (start.rule) continue;
       const end = changes[index]?.time ?? Infinity;

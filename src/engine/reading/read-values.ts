@@ -13,7 +13,10 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
       op.f === 'read' && outcome === 'ok' && typeof seen?.data === 'number',
   );
 
-/** Builds a metric: the largest `size` between a read and the same client's first read of the value it last saw. */
+/**
+ * Builds a metric that returns the largest `size(read, since)` over all reads. `since` is the read at which the same
+ * client first saw the value that it held just before `read`.
+ */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>
   (run: Simulation, filter: Filter): Result => {

@@ -10,7 +10,10 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
     .map((replica) => ({ replica, host: services[service]!.hosts[replica.id]! }));
 }
 
-/** The value shown for a host on the map. Null if the host is down, or is a display board that would refuse a read. */
+/**
+ * The value shown for a host on the map. Null if the host is down. For a key of kind `board` (a departure board), also
+ * null while the replica would refuse reads.
+ */
 export function displayedAt(
   run: Simulation,
   { service, key }: ScenarioFocus,

@@ -21,7 +21,7 @@ import { matches } from './select.ts';
 import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES, POLICY_VERDICTS } from './types.ts';
 import type { Measure, OtherRun, Parameters, Reading, Readings } from './types.ts';
 
-/** Maximum number of measurements that one metric (`Reading`) may combine. */
+/** The maximum number of operands of a metric that combines other measurements, e.g. by a sum. */
 export const MEASURES_MAX = 32;
 
 const REASONS: readonly Why[] = [
@@ -168,7 +168,10 @@ export const namedReading = readingWith({
   price: optional(number(0, LIMITS.money)),
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
-/** The ids that occur in any of these resolved scenarios, by filter field. */
+/**
+ * For each field that a metric can filter on, such as `service` or `key`, lists the ids that occur in any of these
+ * scenarios.
+ */
 export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, readonly string[]> {
   const all = (of: (scenario: Scenario) => string[]) => [...new Set(scenarios.flatMap(of))];
   const service = all(({ services }) => Object.keys(services));

@@ -44,7 +44,7 @@ export interface Filter extends ReplicaFilter {
   readonly calls?: readonly string[];
   /** Matches multi-step payments in which all these named calls took effect and were not undone. */
   readonly applied?: readonly string[];
-  /** Matches multi-step payments in which none of these named calls is in effect. */
+  /** Matches multi-step payments in which each of these named service calls either never took effect or was undone. */
   readonly notApplied?: readonly string[];
   /** Matches multi-step payments in which any of these named calls took effect more than once. */
   readonly duplicated?: readonly string[];
@@ -52,7 +52,10 @@ export interface Filter extends ReplicaFilter {
   readonly offline?: boolean;
   /** Matches operations sent to a host on a partition side without a majority of all hosts. */
   readonly minority?: boolean;
-  /** Matches the attempts of requests that the client retried because the first went unanswered. */
+  /**
+   * Selects the requests that the client retried because the first attempt got no answer. Each attempt of such a
+   * request matches.
+   */
   readonly retried?: boolean;
 }
 
@@ -87,7 +90,10 @@ export const OPERATION_MEASURES = [
   'repeatedDebits',
 ] as const;
 
-/** The invariants that the `breaches` measure counts. Account invariants have their own measures. */
+/**
+ * The invariants whose violations the `breaches` metric can count. Invariants about bank accounts are not listed,
+ * because they have separate metrics.
+ */
 export const COUNTED_INVARIANTS = ['no-double-spend', 'converged', 'nothing-lost'] as const;
 
 export interface DiscrepancyFilter extends KeyFilter {
@@ -125,7 +131,10 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   postingDelay: KeyFilter;
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
-  /** Counts the policy decisions judged as `verdict`, by comparison with the same run under `strategy`. */
+  /**
+   * Counts the decisions of an adaptive policy that were needless, late or blind, as `verdict` selects. They are judged
+   * against the same run under `strategy`, which has no policy.
+   */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
     readonly strategy: string;
@@ -142,7 +151,10 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
 
 export type Measure = keyof Parameters;
 
-/** If either field is set, the measurement is taken in another run with the same seed and interventions. */
+/**
+ * Makes a metric be measured on a rerun with this `strategy` or `mode`, using the same seed and interventions. If
+ * neither is set, the current run is measured.
+ */
 export interface OtherRun {
   readonly strategy?: string;
   readonly mode?: Mode;
@@ -157,7 +169,10 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** For `times`: also multiply by the user-editable `price` of the metric with this name. */
+      /**
+       * Only for the operator `times`: the name of a metric whose `price`, which the user can edit, is an extra factor
+       * in the product.
+       */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };
@@ -167,7 +182,7 @@ export type Operand = Reading | number;
 export const READING_UNITS = ['count', 'share', 'ms', 'rupees', 'metres'] as const;
 
 export type NamedReading = Reading & {
-  /** Affects only how the value is formatted. */
+  /** The metric's unit. It affects only how the value is displayed, not how it is computed. */
   readonly unit: (typeof READING_UNITS)[number];
   /** An assumed cost in rupees per unit of the value, which the user can change. */
   readonly price?: number;
@@ -178,6 +193,6 @@ export type Readings = Readonly<Record<string, NamedReading>>;
 export interface Result {
   /** Null if there is nothing to measure, such as the latency of zero operations. */
   readonly value: number | null;
-  /** The operations that were counted, or the one that gave the value. */
+  /** The operations behind the metric's value: all those that it counted, or the single operation that determined it. */
   readonly operations: readonly OperationId[];
 }

@@ -66,7 +66,10 @@ function upstreamDefaultsFor(modes: readonly string[], scenario: Scenario, id: s
   });
 }
 
-/** Applies the real systems' defaults, except to groups of related settings of which the scenario sets any. */
+/**
+ * Applies the default settings of the real systems (such as etcd and Cassandra). The defaults come in groups of related
+ * settings, and a group is skipped if the scenario sets any setting in it.
+ */
 export function withUpstreamDefaults(scenario: Scenario): Scenario {
   const services = Object.entries(scenario.services).map(([id, service]) => {
     const explicit = explicitPaths(service);
@@ -88,7 +91,10 @@ export function withUpstreamDefaults(scenario: Scenario): Scenario {
   return { ...scenario, services: Object.fromEntries(services) };
 }
 
-/** A value that the scenario sets itself, which `withUpstreamDefaults` leaves unchanged. */
+/**
+ * Identifies a setting that the scenario sets explicitly, and that `withUpstreamDefaults` therefore does not replace
+ * with a real system's default.
+ */
 export interface OwnNumber {
   readonly service: string;
   readonly original: UpstreamDefaultId;

@@ -53,7 +53,10 @@ function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['rep
   return replicas.filter((one) => (one.state ? running : surviving).includes(one));
 }
 
-/** By service: each replica's versions by key. Omits replicas whose log will be rolled back after a takeover. */
+/**
+ * Maps each service to its replicas and the version that each holds of every key. Replicas whose log will be rolled
+ * back after a forced failover (takeover) are left out.
+ */
 function replicasByService({ scenario, replicas }: LedgerSource) {
   return new Map(
     Object.keys(scenario.services).map((id, index) => [
@@ -120,8 +123,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // Card payments and bank transfers are retried, so may always be posted later; a wallet payment only if a replica
-      // has it.
+      // Whether payment `id` may still be booked. Card payments and bank transfers always may, because they are
+      // retried. A wallet payment may only if some replica still has it.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

@@ -60,7 +60,10 @@ export function changesSomething(
   }
 }
 
-/** True if the leader change is possible: a takeover needs its target up; a transfer needs a different leader. */
+/**
+ * True if the intervention can change the leader. A takeover requires its target replica to be running. A transfer
+ * requires a running leader that is not already the target.
+ */
 function changesLeader(
   { kind, service, to }: Of<'takeover' | 'transfer'>,
   kernel: Kernel,

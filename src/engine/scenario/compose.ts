@@ -53,14 +53,20 @@ import type { Intervention, Mode, Run, Scenario } from './types.ts';
 
 /** Instrumentation for reports, benchmarks and tests. The web app uses none of it. */
 export interface SimulationOptions {
-  /** Receives every random draw, to test that modes share delays and losses. Not cloned. */
+  /**
+   * Receives every random draw, so that tests can check that a run has the same delays and losses in every mode. A
+   * clone of the simulation does not call it.
+   */
   readonly recorder?: (drawn: RecordedDraw) => void;
   /** Creates extra observers, such as invariant checkers, with access to the replicas. */
   readonly observers?: (
     replicas: () => readonly ReplicaView[],
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly Observer[];
-  /** Overrides the scenario's duration. If no fault heals, convergence is measured from 10 s before this time. */
+  /**
+   * The time at which the run ends, overriding the scenario's duration. Convergence time is normally measured from the
+   * heal; if no fault heals, it is measured from 10 s before this end.
+   */
   readonly end?: Micros;
   /** False disables the measures and the event log, to benchmark their cost. */
   readonly measured?: boolean;

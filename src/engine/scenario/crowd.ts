@@ -6,7 +6,10 @@ import { power } from '../kernel/exact-math.ts';
 import type { Key } from '../model.ts';
 import type { ClientSettings, Crowd, Scenario } from './types.ts';
 
-/** Weight of the most popular wallet. The others are rounded to smaller integers. */
+/**
+ * Background clients pick wallets by Zipf weights. This is the weight of the most popular wallet, and the other weights
+ * are scaled from it and rounded to integers.
+ */
 const WEIGHT_FIRST = 1_000_000;
 
 export const crowdClient = (index: number): string => `crowd-${index + 1}`;

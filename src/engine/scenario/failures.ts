@@ -26,7 +26,10 @@ export interface GeneratedFailure {
 /** The delay that a slow replica adds to each message. A slow disk adds twice this to each sync. */
 export const SLOW_BY: Micros = 50_000;
 
-/** The scenario's data centres, ordered by their first site. */
+/**
+ * Groups the scenario's sites into data centres: one per region if the hosts span several regions, otherwise one per
+ * site. They keep the order of `sites`.
+ */
 export function placesIn({ sites, hosts }: Scenario): Place[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   const byRegion = new Set(used.map(({ region }) => region)).size > 1;

@@ -23,7 +23,8 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
-  // A `settle` or `undo` must target the original call's account, or it would silently do nothing.
+  // A call that settles or undoes an earlier call (`call.of`) must name the same party, key and service as that call.
+  // Otherwise it would silently do nothing.
   const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
   const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
@@ -87,7 +88,8 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
     refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // A cancellation can overtake its payment, whose amount is then unknown, so the cancel stage may not make calls.
+  // The stage that handles a cancellation must not call other services. A cancellation can arrive before the payment
+  // that it cancels, so the amount for such a call may be unknown.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);

@@ -18,7 +18,7 @@ export interface TrailCall
   /** The call's name in the payment's state machine (`FlowTable`). */
   readonly name: string;
   readonly amount: number;
-  /** True if the called key holds rupees. */
+  /** True if the key that this call acts on holds an amount of money. */
   readonly isMoney: boolean;
   /** True if the payment moved on without this call's reply, and has not since settled or undone the call. */
   readonly isAbandoned: boolean;
@@ -34,7 +34,9 @@ export interface Trail {
   readonly amount: number;
   /** The last status reply that the client got, if any. `stage` is null if the service did not know the payment. */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
-  /** The result that a status check returned after a timeout. */
+  /**
+   * The payment's outcome as the client learned it later, by a status check, after the original request had timed out.
+   */
   readonly lateReply: string | null;
   readonly nextCheckAt: Micros | null;
   /** Number of the same client's earlier operations that are still pending. */
@@ -50,23 +52,33 @@ export interface Link {
   readonly callee: string;
   /** Number of calls unanswered for a second or more. */
   readonly overdue: number;
-  /** Null if the caller has no circuit breaker or no leader. */
+  /**
+   * The state of the calling service's circuit breaker. Null if that service has no circuit breaker, or currently has
+   * no leader.
+   */
   readonly breaker: AwaitedCalls['breaker'] | null;
 }
 
 export interface FlowsSeen {
-  /** By client id: the latest operation of each user-driven client that has made one. */
+  /**
+   * For each client that the user controls, by client id: the progress of its latest operation. A client that has sent
+   * none has no entry.
+   */
   readonly trails: Readonly<Record<string, Trail>>;
   readonly links: readonly Link[];
   /** By replica: its number of unfinished multi-step payments; null if it is down or runs none. */
   readonly unfinished: readonly (number | null)[];
   /**
-   * Client ids, one per request in the last second. `checks` lists status checks likewise; `pending`, open operations.
+   * Three lists of client ids. `requests` has one entry per request in the last second, `checks` one per status check
+   * in the last second, and `pending` one per unfinished operation.
    */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];
   readonly pending: readonly ClientId[];
-  /** Counts of payments that timed out at the client but have since finished, by whether they succeeded. */
+  /**
+   * Counts the payments that timed out at the client but finished later: `ok` for those that succeeded, and `other` for
+   * the rest.
+   */
   readonly endedLate: { readonly ok: number; readonly other: number };
   /** Money debited but not yet credited. Null if the payments are not bank transfers, or a bank is down. */
   readonly inFlight: number | null;
@@ -168,7 +180,10 @@ function inFlightOf(
   return sum;
 }
 
-/** Builds the snapshot of the multi-step payments that run at `service` or call it. */
+/**
+ * Builds a snapshot of the multi-step payments that involve `service`, either because it coordinates them or because
+ * they call it.
+ */
 export function flowsSeen(simulation: Simulation, flows: Flows, service: string): FlowsSeen {
   const { scenario, history, replicas, now } = simulation;
   const read = flowStateOf(simulation);

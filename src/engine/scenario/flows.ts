@@ -27,7 +27,10 @@ export interface Flows {
   /** The clients that sent a status check in the last second, listed once per check. */
   readonly checking: () => readonly ClientId[];
   readonly seen: (service: string) => FlowsSeen;
-  /** Interbank payments with a money audit; null if there is no payment switch. The UI uses `seen` instead. */
+  /**
+   * Returns the payments between banks, with a check that money is conserved. Null if no service routes such payments.
+   * The UI calls `seen` instead of this.
+   */
   readonly payments: () => PaymentsView | null;
 }
 

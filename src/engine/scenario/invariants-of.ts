@@ -17,7 +17,9 @@ export interface InvariantResult {
   readonly breaches: number;
 }
 
-/** The sum of each register's worst overdraft, as seen by clients. */
+/**
+ * For each register, finds the lowest negative balance that any client saw, and returns the total of these overdrafts.
+ */
 function registersBelowZero({ history, scenario }: Simulation): number {
   const lowest = new Map<string, number>();
   for (const { service, op, data, seen } of history) {
@@ -37,7 +39,8 @@ export function invariantsOf(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // Use the audit's overdrafts only if `measures.belowZero` is absent, since that already includes them.
+  // `measures.belowZero`, when present, already includes the overdrafts that `audit` found. So use the audit's count
+  // only as a fallback, to avoid counting them twice.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     breaches(

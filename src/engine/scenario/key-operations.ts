@@ -17,7 +17,10 @@ export const keyActForms = (
 export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   kindsOf(service)(key).join !== undefined;
 
-/** True if blind writes are refused: overwriting a CRDT would drop concurrent changes. */
+/**
+ * True if the key does not accept blind writes. That is so for most CRDTs, because overwriting one would drop
+ * concurrent changes.
+ */
 const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
   mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
 
@@ -37,13 +40,19 @@ export function readResultOf(
   return content.data === null || !show ? content.data : show(content).items;
 }
 
-/** The keys that can receive payments: those whose data type calls other services. */
+/**
+ * The service's keys to which a client can send a multi-step payment: those whose data type makes calls to other
+ * services.
+ */
 export function payeesOf(service: ServiceSettings): readonly Key[] {
   const kindOf = kindsOf(service);
   return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
 }
 
-/** True if any key needs a replicated log, because its data type stores each operation's result. */
+/**
+ * True if any key has a data type that stores the result of each operation. Such a key works only on a replicated log,
+ * such as Raft's.
+ */
 export const needsLog = (service: ServiceSettings): boolean =>
   Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
 
@@ -77,7 +86,9 @@ export function checkChange(
   return refused('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
 }
 
-/** Returns the name of the key or service for which this intervention is invalid; null if it is valid. */
+/**
+ * Returns null if the intervention is valid. Otherwise returns the name of the key or service that does not support it.
+ */
 export function refusedBy(
   { clients, services }: Pick<Scenario, 'clients' | 'services'>,
   asked: Intervention,

@@ -23,9 +23,12 @@ export interface KeySettings {
    * - A card `terminal`: per sale, default 500.
    */
   limit?: number | 'share';
-  /** For `clearing`: the batch interval. Default: half an hour. */
+  /** The interval between settlement batches, for keys of kind `clearing`. Default: half an hour. */
   every?: Micros;
-  /** For `account`: false if it ignores idempotency keys, and posts a retried call again. Default: true. */
+  /**
+   * For keys of kind `account`: whether the account honours idempotency keys. If false, a retried debit or credit is
+   * applied a second time. Default: true.
+   */
   idempotent?: boolean;
   /** The state machine of a multi-step payment. Required if `kind` is `flow`. */
   flow?: FlowTable;

@@ -1,4 +1,7 @@
-/** Upgrades runs saved before engine revision 5, since which `shares` keys may no longer use last-write-wins. */
+/**
+ * Upgrades runs saved before engine revision 5. From that revision on, a key of kind `shares` (a total split among the
+ * replicas) may not use last-write-wins.
+ */
 import { builtIn } from './library/index.ts';
 import { STRATEGY } from './strategies.ts';
 import { isFields, fieldsIn } from '../validation/spelling.ts';
@@ -7,7 +10,10 @@ import type { UnknownFields } from '../validation/spelling.ts';
 const SHARES_MERGE_SINCE = 5;
 
 type Fields = UnknownFields;
-/** The `kind` and `join` of each key group, by setting path. */
+/**
+ * Maps the setting path of each group of keys to that group's `kind` (data type) and `join` (how conflicts are
+ * resolved).
+ */
 type Groups = ReadonlyMap<string, Fields>;
 
 /** Migrates an unvalidated run. Returns the same object if it needs no migration. */
@@ -51,7 +57,10 @@ const joinOf = ({ join = 'last-writer' }: Fields): unknown => join;
 const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
-/** Appends the conflict resolution (`join`) settings that keep a run valid once its keys change from `was` to `is`. */
+/**
+ * `was` and `is` are the key groups before and after a migration. Appends to `settings` the conflict resolution
+ * (`join`) settings that they need in order to stay valid after it.
+ */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;
   const now = applied(is, settings);

@@ -13,7 +13,10 @@ type Join = NonNullable<Kind['join']>;
 
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
-/** For each CRDT key, counts the acknowledged updates that are missing, using `combine` over its replicas. */
+/**
+ * For each CRDT key, counts the acknowledged updates that its replicas lack. `combine` turns the contents of the key's
+ * replicas into a single count.
+ */
 function lacking(
   simulation: RunSource,
   combine: (
@@ -47,7 +50,10 @@ function lacking(
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-/** Acknowledged updates missing from the worst replica of each CRDT key, summed over all keys. */
+/**
+ * Counts acknowledged CRDT updates that have not reached every replica. For each key it takes the count of the replica
+ * that lacks the most, and then sums over all keys.
+ */
 export const missingIn = (simulation: RunSource): number =>
   sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 
@@ -69,7 +75,8 @@ export const measuresIn = (
   const measures = measureKeySubset(measurer, simulation.now, part);
   const { services } = simulation.scenario;
   const kindOf = kindsOf(services[part.service]!);
-  // CRDTs, and data types that store each operation's result, are not checked for linearizability.
+  // Two kinds of key are not checked for linearizability: CRDTs (which define `join`), and data types that deduplicate
+  // operations by storing their results (which define `told`).
   const isUnchecked =
     (part.hasFrontServices ?? part.isBilled ?? false) &&
     Object.keys(services[part.service]!.initial).some(

@@ -22,14 +22,18 @@ function migrateVersions(
     const kind = kindOf(key);
     const held = versions.find((version) => version.key === key);
     const value = held?.value ?? { id: INITIAL, ...kind.initial(initial[key]!) };
-    // A key that was never written gets timestamp zero, which is harmless since CRDTs ignore timestamps.
+    // A key that was never written has no version, so create one with timestamp zero. The timestamp does not matter,
+    // because the keys migrated here are CRDTs, which ignore it.
     const version = held ?? { key, stamp: [0, 0] as const };
     return { ...version, value: { ...value, ...kind.move!(value, moving) } };
   });
   return [...others, ...own];
 }
 
-/** Builds the state conversion for a mode switch at `at`. `service` has the new mode. */
+/**
+ * Builds the transition that converts replicas' state to the new protocol when the mode is switched at time `at`.
+ * `service` is already configured with the new mode.
+ */
 export type ModeSwitch = (
   parts: FullEngineParts,
   service: ResolvedService,
@@ -42,7 +46,7 @@ export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
   const kindOf = parts.kindsOf(service.settings);
   const now = protocolSetup(service, scenario, { draw, kindOf });
   const { enter, agreesBy: to } = protocolNamed(parts, service.protocol);
-  // `enter` is defined, because validation allows a switch only to protocols that have it.
+  // The non-null assertion is safe: scenario validation allows a mode switch only to a protocol that defines `enter`.
   const entering = enter!(now, at);
   const withPolicy = (next: Successor): Successor => ({
     ...next,

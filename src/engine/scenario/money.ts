@@ -85,7 +85,10 @@ function furthestReplica(
   );
 }
 
-/** The leader, if no replica has applied more. A follower will not do, since a crashed replica may be ahead of it. */
+/**
+ * Returns the leader, provided that no other replica has applied more of the log. A follower is never returned, because
+ * a crashed replica may have applied more than it has.
+ */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
   service: number,
@@ -100,7 +103,10 @@ function upToDateLeader(
 const counts = (take: Posting | undefined): boolean =>
   take?.fate === 'done' || take?.fate === 'held';
 
-/** True if a debit was refunded. Amount 0 means that the undo arrived first, so nothing was debited. */
+/**
+ * True if a debit was applied and then refunded. An undone debit with amount 0 does not count: its undo arrived before
+ * it did, so nothing was ever debited.
+ */
 const isReturned = (take: Posting | undefined): boolean =>
   take?.fate === 'undone' && take.amount !== 0;
 
@@ -116,7 +122,8 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // A payment whose steps credit no account goes to a party outside the scenario.
+      // True if the payment sends money out of the simulated system, that is, if none of its steps credits an account
+      // in the scenario.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);
@@ -140,7 +147,10 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
     (service) => furthestReplica(replicas, service),
   );
 
-/** Totals the money. `bankerOf` and `callerOf` pick the replica to read for each bank and payment service. */
+/**
+ * Totals the money in the scenario's banks. Replicas may disagree, so `bankerOf` chooses which replica to read for each
+ * bank, and `callerOf` does so for each payment service.
+ */
 export function moneyBy(
   scenario: Scenario,
   bankerOf: LedgerReplicaOf,
@@ -148,7 +158,7 @@ export function moneyBy(
 ): Money | null {
   const spentCredits: SpentCredit[] = [];
   const postings = new Map<OperationId, Posting>();
-  /** By posting id: the bank that has the amount on hold. */
+  /** Maps the id of each posting (a debit or credit) that is on hold to the bank that holds the amount. */
   const holders = new Map<OperationId, string>();
   const changes = new Map<Key, number>();
   let [onAccounts, atFirst] = [0, 0];
@@ -179,7 +189,7 @@ export function moneyBy(
   });
   const destinationOf = destinations(scenario, callerOf);
   const away = { onTheWay: 0, paidOut: 0, gone: 0 };
-  /** By payment: debits minus credits. */
+  /** For each payment, the money that has been debited but not yet credited. */
   const owed = new Map<OperationId, number>();
   for (const posting of postings.values()) {
     const { id, amount, fate } = posting;

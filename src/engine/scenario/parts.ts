@@ -1,4 +1,7 @@
-/** All engine components. plain-parts.ts has the Raft-only subset. */
+/**
+ * The components of the full simulation engine, with every protocol. plain-parts.ts has the Raft-only subset that the
+ * app loads first.
+ */
 import { Interception } from '../kernel/interception.ts';
 import { Streams } from '../kernel/streams.ts';
 import { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';

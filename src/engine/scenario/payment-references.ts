@@ -13,7 +13,8 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // Each payer's account must store operation results and support every action that the payment calls.
+  // Find a payer whose bank account cannot take part in the payment. The account's data type must remember operation
+  // results (`told`) and support every action that the payment calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
@@ -45,7 +46,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
-    // Data types that apply each change exactly once need a replicated log, so the service's mode must be fixed to one.
+    // This service has a data type that must apply each change exactly once, which requires a replicated log. Reject
+    // the service if its mode does not use a log, or if the mode can be switched.
     if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
       return fieldConflict(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,
@@ -67,8 +69,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     );
     if (unknownCallee !== undefined)
       return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
-    // A card issuer must have no capacity limit, because a card terminal would mistake overload for a declined
-    // sale.
+    // Reject a rate limit (`capacity`) on a bank that issues cards. A card terminal would mistake a request refused by
+    // that limit for a declined sale.
     const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
       .map(bankOf)

@@ -25,9 +25,15 @@ export interface PaymentTally {
   readonly paidLate: number;
   /** Pending payments that were later refunded or never debited. */
   readonly returnedLate: number;
-  /** When the payment switch last got a bank's final reply for a pending payment; 0 if never. */
+  /**
+   * When the payment coordinator last received a bank's final reply about a payment that its client saw as pending. 0
+   * if that has never happened.
+   */
   readonly lastKnownAt: Micros;
-  /** Counts of payments that do not involve the failing bank, since its first timeout. Null if no bank timed out. */
+  /**
+   * Counts of the payments that do not involve the failing `bank`, taken from the moment a call to that bank first
+   * timed out. Null if no bank has timed out.
+   */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })
     | null;
@@ -36,7 +42,10 @@ export interface PaymentTally {
 export interface PendingPaymentStatus {
   readonly checks: number;
   readonly nextAt: Micros | null;
-  /** The latest status reply and its time. `stage` is null if the switch did not know the payment. */
+  /**
+   * The latest reply to a status check, and its time. `stage` is null if the payment switch (the service that routes
+   * payments between banks) did not know the payment.
+   */
   readonly last: { readonly stage: Stage | null; readonly at: Micros } | null;
   readonly told: string | null;
 }
@@ -56,11 +65,17 @@ export interface TrackedPayment extends Pick<
   /** The payment's stage at the payment switch; null if it has not arrived there. */
   readonly stage: Stage | null;
   readonly way: readonly ServiceCallHop[];
-  /** What the banks have posted; null if their ledgers cannot be read now. */
+  /**
+   * What the banks have recorded for this payment, such as its debit and its credit. Null if their ledgers cannot be
+   * read at the moment.
+   */
   readonly posted: Posted | null;
   /** When the payment switch next retries a bank; null if it is not waiting for one. */
   readonly againAt: Micros | null;
-  /** When the payment switch learned the outcome; null if it has not, or called no bank. */
+  /**
+   * The time at which the payment switch (the service that coordinates the banks) learned the outcome. Null if it has
+   * not yet, or if it called no bank.
+   */
   readonly knownAt: Micros | null;
 }
 
@@ -68,9 +83,12 @@ export interface BankView {
   readonly service: string;
   /** The account whose balance the map shows for this bank. */
   readonly account: Key;
-  /** Number of the switch's calls that this bank has not answered. */
+  /** How many calls from the payment switch (the service that coordinates transfers) this bank has not answered yet. */
   readonly calls: number;
-  /** The switch's circuit breaker for this bank; null if it has no breaker or no leader. */
+  /**
+   * The state of the circuit breaker that the payment switch (the service that routes payments) uses for calls to this
+   * bank. Null if the switch has no breaker or no leader.
+   */
   readonly breaker: AwaitedCalls['breaker'] | null;
 }
 

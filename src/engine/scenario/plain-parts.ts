@@ -44,7 +44,10 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeSwitch;
   readonly policies: typeof policies;
-  /** Functions that compute the measures for a subset of keys, and whether each replica would serve a read. */
+  /**
+   * `measuresIn` computes a run's metrics for a subset of its keys. `looksAt` reports whether each replica would serve
+   * a read.
+   */
   readonly partly: {
     readonly measuresIn: typeof measuresIn;
     readonly looksAt: typeof readStatusAt;
@@ -52,7 +55,10 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** No request validator is needed, since the Raft-only engine has only wallets. */
+  /**
+   * Null because the Raft-only engine has a single data type, the wallet, so it never has to refuse a request as
+   * unsupported.
+   */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

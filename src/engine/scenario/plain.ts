@@ -20,7 +20,10 @@ const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
   'answer',
 ]);
 
-/** True if an intervention needs the full engine: membership, mode switches, retransmission or message interception. */
+/**
+ * True if the intervention needs code that the small Raft-only engine lacks: membership changes, mode switches,
+ * retransmission or message interception.
+ */
 export const interventionNeedsFullEngine = ({ kind }: Pick<Intervention, 'kind'>): boolean =>
   BEYOND_PLAIN.has(kind);
 

@@ -35,7 +35,10 @@ export const policies = {
 
   Log: PolicyLog,
 
-  /** Wraps `record` so that `powers` (who can read and write) reflects each replica's active policy rule. */
+  /**
+   * Returns a copy of the protocol `record` whose `powers` function, which says whether each replica can read and
+   * write, takes each replica's active policy rule into account.
+   */
   inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
     const { powers } = record;
     const rules = replicas.map(({ state }) => ruleOf(state));
@@ -67,7 +70,10 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
 export const fitsPolicy = (service: ServiceSettings, mode: Mode): boolean =>
   activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
-/** Checks that every active policy rule of the service at `path` works in `mode`, set at `modePath`. */
+/**
+ * Checks that each active policy rule of `service` can work in the consistency mode `mode`. `path` and `modePath`
+ * locate the service and the mode in the scenario, for the error message.
+ */
 export function checkPolicyMode(
   service: ServiceSettings,
   path: string,

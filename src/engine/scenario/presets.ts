@@ -32,7 +32,10 @@ export function protocolSettingsOf(
   return own ?? {};
 }
 
-/** Applies the mode's preset to a service. The service's own fields take precedence; Paxos implies strict quorums. */
+/**
+ * Fills in a service's settings from the preset of its mode. Fields that the service sets itself take precedence. If it
+ * writes through Paxos (a SERIAL level), its quorum defaults to strict.
+ */
 export function resolveService(
   id: string,
   settings: ServiceSettings,

@@ -42,7 +42,10 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
   );
 }
 
-/** True if no other setting or mode switch has overridden any part of the chosen strategy. */
+/**
+ * True if the run still uses `strategy` (a named group of settings) in full: no other setting or mode switch has
+ * overridden any part of it.
+ */
 function isInForce(played: Played, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;
@@ -90,12 +93,16 @@ const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
       !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
   );
 
-/** True if the run's changes to service `id`, relative to the scenario `before`, void the invariant's guarantee. */
+/**
+ * True if the invariant `name` is no longer guaranteed for service `id`, because the run changed that service's
+ * settings or mode from those in the original scenario `before`.
+ */
 function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
-  // A replicated log orders all changes, so conflict resolution settings do not matter.
+  // `isLogged` is true if the service always uses a replicated log. A log orders all changes, so changing the conflict
+  // resolution settings cannot then break an invariant.
   const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
   if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);
   if (name === 'not-below-zero')
@@ -110,7 +117,10 @@ const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
   'not-below-zero',
 ]);
 
-/** True if a forced takeover, by the user, a script or a policy, has forked a Raft log. */
+/**
+ * True if any Raft replica's log has forked because of a forced failover (takeover). The takeover may have come from
+ * the user, the scenario's timeline or a policy.
+ */
 export const wasTakenOver = ({ replicas = [] }: Pick<Played, 'replicas'>): boolean =>
   replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
 

@@ -43,7 +43,10 @@ export interface HostGroupAbility {
 
 export interface SideAbility {
   readonly name: string;
-  /** Number of the key's owners on this side. `standIns` counts the usable fallback hosts. */
+  /**
+   * Number of replicas on this side of the partition that store the key. `standIns` is the number of other hosts on
+   * this side that a sloppy quorum can use in their place.
+   */
   readonly copies: number;
   readonly standIns: number;
   readonly parts: readonly HostGroupAbility[];
@@ -67,9 +70,15 @@ export interface QuorumAnalysis {
   readonly copies: readonly QuorumReplica[];
   readonly write: LevelRequirement;
   readonly read: LevelRequirement;
-  /** The number of replicas that any write and later read must share, unless fallbacks are used. */
+  /**
+   * The minimum number of replicas that a write quorum and a read quorum have in common. It does not hold if a sloppy
+   * quorum uses fallback replicas.
+   */
   readonly shared: number;
-  /** The guaranteed quorum overlap if the read and the write start in one region. Exceeds `shared` for LOCAL levels. */
+  /**
+   * The number of replicas that a read and a write must have in common if both start in the same region. With LOCAL
+   * consistency levels, this can exceed `shared`, the overlap guaranteed from anywhere.
+   */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */
   readonly standIns: boolean;

@@ -4,7 +4,10 @@ import type { Key, Micros } from '../model.ts';
 import { ruleOf } from '../protocol/policy/policy.ts';
 import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
 
-/** The status of a replica that would serve a read. `age` is the staleness bound it would state, if any. */
+/**
+ * Describes a replica that is able to serve a read now. `age` is the upper bound on staleness that its reply would
+ * report, if it reports one.
+ */
 export interface ReplicaReadStatus {
   readonly age?: Micros;
 }
@@ -19,13 +22,17 @@ interface LiveQueries {
   readonly steady: (slot: Slot) => Micros;
 }
 
-/** Returns a function that gives a replica's read status for `key`, or null if it would refuse. */
+/**
+ * Returns a function that predicts how a given replica would answer a read of `key` right now. That function returns
+ * null if the replica would refuse the read.
+ */
 export function readStatusAt(
   { record, ground: setup }: ActiveProtocol,
   key: Key,
   { reachedFrom, steady }: LiveQueries,
 ): (replica: ReplicaView) => ReplicaReadStatus | null {
-  // Cache by reachable set, which all replicas on one side of a partition share.
+  // Cache the result by the set of reachable replicas, because all replicas on one side of a partition reach the same
+  // set.
   const known = new Map<string, readonly boolean[]>();
   const canReadAmong = (reached: readonly ReplicaView[]): readonly boolean[] => {
     const ids = reached.map(({ id }) => id);

@@ -8,11 +8,11 @@ import type { AccountBook, LedgerSource, PaymentMethod } from './balances.ts';
 
 export const CONFLICT_KINDS = [
   'below-zero', // Several payments spent the same money.
-  'forgotten', // Acknowledged but overwritten, so never debited.
+  'forgotten', // The payment was acknowledged, but another write overwrote it, so the account was never debited.
   'declined', // Acknowledged, then declined by the bank.
-  'waiting', // Acknowledged but not yet booked.
-  'untold', // Booked but never acknowledged.
-  'late', // Settled, but later than the batch in which it was due.
+  'waiting', // The payment was acknowledged to the client, but is not yet posted to the account.
+  'untold', // The payment was debited, but the client never received an acknowledgement.
+  'late', // The payment was settled, but in a later settlement batch than the one in which it was due.
 ] as const;
 export type ConflictKind = (typeof CONFLICT_KINDS)[number];
 
@@ -31,11 +31,14 @@ export interface Conflict {
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
-  /** This conflict's contribution to the gap between the total acknowledged and the total debited. */
+  /**
+   * The amount by which this conflict makes the total of the acknowledged payments differ from the total actually
+   * debited.
+   */
   readonly rupees: number;
-  /** For `below-zero`: the balance before these payments. */
+  /** For an overdraft (kind `below-zero`): the balance before the payments that caused it. */
   readonly from?: number;
-  /** For `late`: when the payment was settled. */
+  /** Set only for a conflict of kind `late`: the time at which the payment was finally settled. */
   readonly paidAt?: Micros;
 }
 
@@ -43,7 +46,10 @@ export interface Reconciliation {
   readonly conflicts: readonly Conflict[];
   /** Total of the acknowledged payments, in rupees. */
   readonly told: number;
-  /** Total debited from accounts, excluding overdrafts, in rupees. */
+  /**
+   * The part of the total debits that the accounts' balances covered, in rupees. Amounts by which accounts were
+   * overdrawn are excluded.
+   */
   readonly covered: number;
 }
 

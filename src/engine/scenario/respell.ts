@@ -19,7 +19,10 @@ import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
-/** By field name: a function that maps a hand-typed id to its declared spelling. */
+/**
+ * Maps the name of a field that refers to an id to a lookup function. Given an id as the user typed it, the function
+ * returns the spelling with which it was declared.
+ */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
 
 const idsOf = (list: unknown): string[] =>
@@ -56,7 +59,10 @@ function referencesOf(scenario: UnknownFields): References {
   );
 }
 
-/** Respells each id in `data` to match its declaration. `field` is the name of the field that holds `data`. */
+/**
+ * Rewrites each id that `data` refers to, so that it is spelled as in its declaration (e.g. in letter case). `field` is
+ * the name of the field whose value is `data`.
+ */
 function withReferences(data: unknown, references: References, field = ''): unknown {
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;
   if (typeof data !== 'object' || data === null || isOverlong(data)) return data;

@@ -13,11 +13,17 @@ interface Played {
   readonly scenario: Scenario;
   /** The scenario's timeline and the user's interventions. */
   readonly acts: readonly Intervention[];
-  /** Each service, resolved once for every mode that it had. */
+  /**
+   * The resolved settings of each service. A service that switched mode during the run appears once for each of its
+   * modes.
+   */
   readonly services: readonly ResolvedService[];
 }
 
-/** Builds a test of whether the named engine fix affects any of a run's services. */
+/**
+ * Returns a predicate that tells whether the engine bug fix called `name` changes the behaviour of any service in a
+ * run.
+ */
 const corrected =
   (name: string) =>
   ({ scenario, services }: Played): boolean =>
@@ -47,7 +53,7 @@ const merging = (played: Played): readonly ResolvedService[] =>
     (service) => !logged(played).includes(service) && mergesAny(service.settings),
   );
 
-/** Every data type with a size limit holds at least this many entries. */
+/** Some data types limit how many entries a key can hold. Every such limit is at least this large. */
 const GUARANTEED_ENTRIES = 500;
 
 /** True if the run may make enough changes to fill a key to its size limit. Each typed character is one change. */
@@ -70,13 +76,22 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
   return [...asked].some(([key, most]) => most > GUARANTEED_ENTRIES && isSized(kindOf(key)));
 }
 
-/** Each behaviour change: the first revision that has it, and a test of whether it affects a run. */
+/**
+ * The changes in behaviour between engine revisions. `since` is the first revision that has the change, and `meets`
+ * tests whether the change affects a given run.
+ */
 const DIFFERENCES = {
-  /** Since revision 2, `move` also relocates the client to the new host's site. */
+  /**
+   * Changed in engine revision 2: moving a client to another host (`move`) also relocates the client to that host's
+   * site.
+   */
   'moved-phones': { since: 2, meets: ({ acts }) => acts.some(({ kind }) => kind === 'move') },
   /** Since revision 3, a coordinator that queries only some replicas picks those with the lowest measured RTT. */
   'nearest-copies': { since: 3, meets: corrected('nearest-copies') },
-  /** Since revision 3, stored hints never expire; no new ones are added after the hint window. */
+  /**
+   * Since engine revision 3, a stored hint never expires. The hint window only stops new hints from being stored for a
+   * replica that has been down longer than that.
+   */
   'kept-notes': { since: 3, meets: corrected('kept-notes') },
   /** Since revision 3, read repair is blocking in the modes that specify it, unless the service overrides that. */
   'repair-first': {
@@ -105,16 +120,24 @@ const DIFFERENCES = {
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /** Since revision 4, with the real systems' defaults, hints are sent only on a timer, not when a replica returns. */
+  /**
+   * Changed in engine revision 4: when a run uses the real systems' defaults, Dynamo delivers hints only on a timer,
+   * rather than as soon as their replica is back.
+   */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
   /** Since revision 3, a Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
     since: 3,
     meets: (played) => logged(played).length > 0 && hasDisks(played),
   },
-  /** A CRDT change is on its coordinator's disk before it is sent. */
+  /**
+   * Since engine revision 5, the coordinator writes a CRDT change to its own disk before sending it to other replicas.
+   */
   'disk-first': { since: 5, meets: (played) => merging(played).length > 0 && hasDisks(played) },
-  /** Even with client-assigned timestamps, CRDT changes are attributed to the replica that made them. */
+  /**
+   * Since engine revision 5, a CRDT change is attributed to the replica that made it, even when timestamps come from
+   * clients. `meets` tells whether a run is affected by this difference.
+   */
   'merged-by-replica': {
     since: 5,
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
@@ -127,18 +150,24 @@ const DIFFERENCES = {
         kind === 'shares' || kind === 'terminal' || (join === 'merge' && limit !== undefined),
     ),
   },
-  /** A change to a key that has reached its size limit fails with `size-limit`. */
+  /** Since engine revision 5, a change to a key that has reached its size limit fails with the reason `size-limit`. */
   'size-limit': {
     since: 5,
     meets: (played) => played.services.some((service) => mayFill(played, service)),
   },
-  /** Two-phase commit reports insufficient funds to the payer. */
+  /** Since engine revision 5, two-phase commit tells the payer when a payment fails for insufficient funds. */
   'two-phase-funds': { since: 5, meets: hasKeys(({ kind }) => kind === 'two-phase') },
-  /** A half-open circuit breaker admits no other request until its trial ends. */
+  /** Since engine revision 5, a half-open circuit breaker admits no other request until its trial request has ended. */
   'one-trial': { since: 5, meets: corrected('one-trial') },
-  /** With the real systems' defaults (`asShipped`), Raft has etcd's sticky leader, disk stalls and request timeout. */
+  /**
+   * Since engine revision 5, a run that uses the real systems' defaults (`asShipped`) makes Raft behave like etcd: it
+   * has etcd's sticky leader, disk stalls and request timeout.
+   */
   'like-etcd': { since: 5, meets: corrected('like-etcd') },
-  /** With the real systems' defaults (`asShipped`), a coordinator timestamps writes with its raw clock. */
+  /**
+   * Since engine revision 5, under the real systems' defaults (`asShipped`), a Dynamo coordinator timestamps a write
+   * with its unadjusted clock reading.
+   */
   'bare-clock': { since: 5, meets: corrected('bare-clock') },
 } as const satisfies Record<
   string,

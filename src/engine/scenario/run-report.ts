@@ -36,9 +36,11 @@ export function domainOfRun({
     };
   };
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
-    // Check only registers for double booking: a CRDT keeps both of two changes made from one version.
+    // A double booking is two changes made from the same version. Check for it only in registers, because a CRDT
+    // legitimately keeps both changes.
     doubleBooking: where(isRegisterAt),
-    // Check only registers and CRDTs for overselling: payments and orders spend from another service's key.
+    // Check overselling only on keys that hold their own balance (registers and CRDTs). Keys for multi-step payments
+    // and orders spend a balance that another service holds.
     overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
   });
 }
@@ -83,7 +85,8 @@ export function convergenceStatusOf(
   const hadTime = (since: Micros): boolean =>
     now - since >= settlingTime(scenario, (service) => snapshot.mode(service));
   return {
-    // Convergence is due only at the end of a run, with no faults active and enough time to settle.
+    // `due` says whether the replicas ought to have converged by now. That is required only at the end of a run, with
+    // no fault active, and once they have had enough time to catch up.
     due:
       isFaultFree(snapshot) &&
       isQuick(snapshot) &&

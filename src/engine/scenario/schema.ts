@@ -329,7 +329,10 @@ export function scenarioProblems(data: unknown): readonly Problem[] {
   return strategy ? [strategy.problem] : found;
 }
 
-/** Returns the scenario if its errors, if any, can be fixed by changing field values; otherwise null. */
+/**
+ * Returns `data` as a scenario if it has the right structure, even if some field values are invalid. Returns null if
+ * the structure is wrong.
+ */
 export function unfinishedScenario(data: unknown): Scenario | null {
   const { value, isBuilt } = judgeShape(scenarioSchema, data);
   return isBuilt ? (value as Scenario) : null;

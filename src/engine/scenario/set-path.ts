@@ -9,7 +9,7 @@ export interface SetTarget {
   readonly id: string;
 }
 
-/** Factor by which a `loss` probability is multiplied in share links, which carry only integers. */
+/** Share links can store only integers, so a link-loss probability is multiplied by this number when it is encoded. */
 export const SHARES = 1_000_000;
 
 const RATE = 'waitingRoom.rate';

@@ -30,8 +30,8 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
 }
 
 /**
- * The run's scenario as it would be saved to a file: disabled timeline entries kept, background clients not
- * generated.
+ * Returns the run's scenario in the form in which it would be saved to a file. Disabled timeline entries are still
+ * present, and the background clients have not been generated yet.
  */
 export function writtenScenario(run: Run): Parsed<Scenario> {
   const explicit = scenarioWithSettings(run, isAsShipped(run));
@@ -40,13 +40,19 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** The values that a run sets itself, which the real systems' defaults (`asShipped`) do not override. */
+/**
+ * Lists the settings that the run sets explicitly. They keep their values when the `asShipped` option applies the
+ * defaults of real systems, such as Cassandra.
+ */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];
 }
 
-/** Applies a run's strategy, mode and settings. If `bare`, first drops a built-in scenario's protocol options. */
+/**
+ * Returns the run's scenario with the run's strategy (a named preset of settings), mode and own settings applied. If
+ * `bare` is true, a built-in scenario's protocol options are removed first.
+ */
 function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
   const base = baseOf(run);
   if (!base.ok) return base;
@@ -90,7 +96,10 @@ export function withPlainTimes(run: Run): Run {
   return { ...run, settings };
 }
 
-/** Index of the setting that turns a valid scenario invalid; null if there is none. */
+/**
+ * Returns the index of the entry in `run.settings` that makes the scenario invalid, or null if the scenario is valid
+ * with all of them applied.
+ */
 export function unfitSetting(run: Run): number | null {
   const fits = (count: number): boolean =>
     writtenScenario({ ...run, settings: run.settings.slice(0, count) }).ok;

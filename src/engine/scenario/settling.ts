@@ -8,7 +8,10 @@ import { protocolNamed } from './plain-parts.ts';
 import { resolveServiceInMode } from './presets.ts';
 import type { Mode, Scenario } from './types.ts';
 
-/** Sequential fsyncs to allow for in one election or repair, each at the `SLOW` quantile of disk latency. */
+/**
+ * The settling time assumes that one election or repair needs this many disk syncs in a row. Each sync is assumed to be
+ * slow: at the `SLOW` quantile of disk latency.
+ */
 const SYNCS = 4;
 const SLOW = 0.999;
 

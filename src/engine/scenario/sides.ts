@@ -98,7 +98,10 @@ export interface NamedPeriod extends Pick<Period, 'since' | 'until' | 'byPlace'>
   readonly sides: readonly NamedSide[];
 }
 
-/** Caches each partition's sides, keyed by its array of cut links, which all clones of a run share. */
+/**
+ * Caches the sides of each partition. The key is the partition's array of cut links; all clones of a run share that
+ * array, so they share the cache entry too.
+ */
 const named = new WeakMap<Period['cut'], readonly (Side & { readonly id: number })[]>();
 
 /** The sides with hosts, in host order, followed by those with only clients. */

@@ -78,7 +78,10 @@ export interface HostFault {
 export interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
-  /** Requests per second that the admission queue lets through; 0 means unlimited. `waiting` is its length. */
+  /**
+   * `rate` is the number of requests per second that the admission queue lets through, or 0 for no limit. `waiting` is
+   * the number of requests in that queue.
+   */
   readonly rate: number;
   readonly waiting: number;
   readonly waitingClients: readonly ClientId[];
@@ -122,7 +125,10 @@ export interface Simulation {
   readonly policyChanges: readonly PolicyChange[];
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
-  /** The run's metrics. `part` restricts them to some keys, except for messages, samples and convergence. */
+  /**
+   * Returns the run's metrics. If `part` is given, they cover only that subset of keys, except that message counts,
+   * samples and convergence still cover the whole run.
+   */
   measures(part?: KeySubset): PartMeasures;
   session(client: ClientId): SessionStatus;
 
@@ -135,7 +141,10 @@ export interface Simulation {
   show(service: string, key: Key, content: Content): DisplayValue | null;
   /** For a mergeable key: true if merging `other` into `content` would change the visible value. */
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
-  /** By run-wide replica index: the staleness bound with which it would serve a read now; null if it would refuse. */
+  /**
+   * Whether each replica would serve a read of `key` now, indexed by run-wide replica number. An entry is null if the
+   * replica would refuse; otherwise it holds the read's staleness bound, if any.
+   */
   looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** The newest value that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;

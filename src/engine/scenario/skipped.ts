@@ -4,7 +4,10 @@ import type { Intervention } from './types.ts';
 
 export type Skipped = Extract<Intervention, { kind: 'invoke' }>;
 
-/** Scripted and user requests up to now that did not become operations, in time order. */
+/**
+ * The scripted and user requests so far that were never sent, because their client was still waiting for an earlier
+ * reply. They are in time order.
+ */
 export function skippedIn({ scenario, run, hands, now }: Simulation): readonly Skipped[] {
   const sent = new Map<string, number>();
   for (const { client, invokedAt } of hands) {

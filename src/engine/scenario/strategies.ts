@@ -30,7 +30,10 @@ export function settingsOfStrategy(
       });
 }
 
-/** Removes scripted `move`s whose target host is not in the service that settings have assigned to the client. */
+/**
+ * A run's settings can assign a client to another service. This removes the timeline's `move` entries that would then
+ * send that client to a host outside its new service.
+ */
 export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
@@ -59,7 +62,10 @@ export function checkStrategies(
 ): ValidationFailure | null {
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
-    /** Validates the scenario with the first `count` settings applied. `in` blames the setting's path or its value. */
+    /**
+     * Returns the validation problem that results from applying the strategy's first `count` settings, or null. The
+     * result's `in` says whether a setting's path or its value is at fault.
+     */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
       const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
       for (const { path, value } of settings.slice(0, count)) {
@@ -73,7 +79,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Some settings are valid only together, so blame the one after the longest valid prefix.
+    // A setting may be valid only together with a later one. So report the setting that follows the longest valid
+    // prefix of the list, rather than the first that fails.
     const at = settings.findLastIndex((_, before) => !wrongWith(before));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }

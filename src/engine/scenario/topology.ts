@@ -122,7 +122,8 @@ function networkOf(
     from: siteIndex(path.from),
     to: siteIndex(path.to),
   }));
-  // Simplification: sizes come from the initial protocol, so after a mode switch messages count only as a header.
+  // Simplification: message sizes always come from the service's initial protocol. After a mode switch it does not
+  // recognize the new protocol's messages, so each counts only as the size of a header.
   const bytes = (transit: Transit): number =>
     isClientLeg(transit)
       ? CLIENT_BYTES

@@ -17,7 +17,10 @@ export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 /** Incremented whenever an engine change alters the outcome of an existing run. See revisions.ts. */
 export const ENGINE_REVISION = 5;
 
-/** The kinds of message that can have their own latency. `copy-reply` (a replication ack) defaults to `answer`'s. */
+/**
+ * The kinds of message that can be given their own latency. If `copy-reply` (a replication acknowledgement) has none,
+ * it uses the latency of `answer` messages.
+ */
 export type LatencyClass =
   | MessageClass
   | 'vote-reply'
@@ -26,7 +29,10 @@ export type LatencyClass =
   | 'copy-reply';
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
-/** End-to-end latency between two sites, overriding their links'. Scaled up if a cut forces a longer route. */
+/**
+ * The end-to-end latency between two sites, used instead of the sum of the link latencies along the route. It is scaled
+ * up if a cut link forces a longer route.
+ */
 export interface PathLatency {
   from: string;
   to: string;
@@ -109,10 +115,13 @@ export interface ServiceSettings extends ProtocolSettings {
 
 /** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
 export interface Checks {
-  /** Delay until the first poll of a pending payment. `pause` is the delay from the first poll to the second. */
+  /**
+   * The delay before the first status poll for a pending payment. `pause` is the delay between the first poll and the
+   * second.
+   */
   first: Micros;
   pause: Micros;
-  /** Backoff factor applied to each further pause. */
+  /** The factor by which the pause between two status polls grows after each poll. */
   growth: number;
   /** Maximum number of polls per payment. */
   most: number;
@@ -168,11 +177,17 @@ export interface Workload {
   /** Payments are uniform whole rupees in [payMin, payMax]. */
   payMin: number;
   payMax: number;
-  /** If true, writes overwrite the balance with the drawn amount instead of paying from it. */
+  /**
+   * If true, each write is blind: it sets the balance to a random amount, instead of subtracting that amount from the
+   * balance.
+   */
   blind?: boolean;
   /** If true, a blind write stores its send time in whole milliseconds instead of an amount. */
   writesTime?: boolean;
-  /** Fraction of blind writes (0..1) that delete the balance. It reads as empty until set again. */
+  /**
+   * The fraction (0..1) of blind writes that delete the key's value instead of setting it. Reads then find no value
+   * until the key is written again.
+   */
   removeShare?: number;
   /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   change?: 'pay' | 'add';
@@ -244,11 +259,17 @@ export interface Scenario {
   timeline: TimelineEntry[];
   /** Invariants to check, each with the modes or strategies that guarantee it. */
   invariants?: ScenarioInvariant[];
-  /** Named sets of settings, selected by a run's `strategy` setting and applied before its mode. */
+  /**
+   * Named sets of setting overrides. A run selects one with its `strategy` setting. The overrides are applied first,
+   * and the run's mode afterwards.
+   */
   strategies?: Record<string, Setting[]>;
   /** The service and key that the UI displays. Defaults to the first user-driven client's, else the first key. */
   shown?: ScenarioFocus;
-  /** This scenario's case study (demos, metrics and text): a built-in name, an inline definition, or `{ variantOf }`. */
+  /**
+   * The case study (demos, metrics and text) that goes with this scenario. It is the name of a built-in one, an inline
+   * definition, or `{ variantOf }` with the scenario from which this one was derived.
+   */
   system?: string | Record<string, unknown>;
 }
 
@@ -349,12 +370,18 @@ export type Intervention =
       duration?: Micros;
     };
 
-/** A scripted intervention. Settings can move or disable it by `id`. `by` names who takes the action in the story. */
+/**
+ * An intervention that is scripted in the scenario. A run's settings can refer to it by `id` to change its time or turn
+ * it `off`. `by` names the fictional character who performs it.
+ */
 export type TimelineEntry = Intervention & { id?: string; by?: string; off?: boolean };
 
 export type MessageAction = 'drop' | 'double' | 'hold' | 'release';
 
-/** Identifies a message by its purpose instead of its id, so that a replay in another mode still finds it. */
+/**
+ * Identifies a network message by its class, hosts and operation rather than by id. Ids change when the run is replayed
+ * in another consistency mode, but this description still finds the message.
+ */
 export interface MessageName {
   class: MessageClass;
   /** Sending and receiving host. Undefined means a request or reply between a client and its host. */
@@ -374,7 +401,10 @@ export type ClientRequest =
 
 export interface Run {
   scenario: string | Scenario;
-  /** Applied to every switchable service. Undefined keeps the scenario's own modes. */
+  /**
+   * The mode (such as CP or AP) of every service that allows its mode to be switched. If undefined, each service keeps
+   * the mode that the scenario gives it.
+   */
   mode?: Mode;
   /**
    * `--set path=value` overrides, applied in order after `mode`. Two paths are not scenario fields: `strategy`,

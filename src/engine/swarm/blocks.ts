@@ -10,7 +10,10 @@ const BALANCE = 40;
 /** Client deadline: enough for several Tendermint rounds with a Byzantine proposer, or many mined blocks. */
 const PATIENCE = 8 * SECOND;
 
-/** Converts a random run to a blockchain protocol, with fewer requests, plus one per client after recovery. */
+/**
+ * Converts a randomly generated scenario to use a blockchain protocol. Clients send requests less often, and each sends
+ * one more after the system has recovered from its faults.
+ */
 export function withBlocks(
   scenario: Scenario,
   own: Partial<ServiceSettings>,
@@ -21,7 +24,8 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // One client deposits money, so that a declined payment succeeds, and is detected, if a bug reapplies it.
+    // The first client deposits money. If a bug runs a declined payment a second time, the deposits let it succeed,
+    // which makes the bug detectable.
     const workload = {
       ...drawn,
       keys,
@@ -46,7 +50,10 @@ export function withBlocks(
   return dice.chance(50) ? withLosses(drawn, dice.between(5, 30) / 100) : drawn;
 }
 
-/** Makes every link lose `share` of its messages. Other faults rarely strike in the milliseconds between votes. */
+/**
+ * Makes every link lose the fraction `share` of its messages. This disrupts voting, which the other random faults
+ * rarely do, because a round of votes takes only milliseconds.
+ */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(
     ({ id }) => ({ kind: 'set', at: 1, path: `fibres.${id}.loss`, value: share }) as const,
@@ -54,7 +61,10 @@ function withLosses(scenario: Scenario, share: number): Scenario {
   return { ...scenario, transport: 'datagram', timeline: [...losses, ...scenario.timeline] };
 }
 
-/** Reference model: the balances after a chain. `overspent` counts declined payments. Null if a request repeats. */
+/**
+ * A reference model that replays a chain of blocks to get the final balances. `overspent` counts the payments declined
+ * for lack of funds. Returns null if a request appears in the chain twice.
+ */
 export function replayChain(chain: readonly LedgerBlock[], initial: Readonly<Record<Key, number>>) {
   const balances = new Map(Object.entries(initial));
   const seen = new Set<OperationId>();

@@ -10,13 +10,16 @@ export interface Bug {
   readonly protocol: string;
   /** Name of a property that the bug violates; it may violate others too. */
   readonly promise: string;
-  /** The mergeable data type that the bug needs, if any. */
+  /** The CRDT data type that a run must use for this bug to appear, if there is one. */
   readonly kind?: KeySettings['kind'];
   /** Constraints on the random runs that look for this bug. They never fix the seed or the fault schedule. */
   readonly profile: Profile;
 }
 
-/** Profile overrides for an injected bug. The bug's protocol fixes the modes. */
+/**
+ * Changes to the random-run `Profile` that help to expose an injected bug. `modes` cannot be overridden, because it
+ * follows from the protocol that has the bug.
+ */
 export type BugProfileOverrides = Omit<Partial<Profile>, 'modes'>;
 
 /** Disk latency (µs) high enough to make a crash between a reply and its sync likely. */

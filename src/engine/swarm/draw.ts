@@ -56,7 +56,8 @@ const KEYS = ['red', 'green', 'blue'];
 const BALANCE = 1_000_000;
 
 function drawSites(size: number): Site[] {
-  // Approximates a regular polygon without trigonometry: four compass points, then diagonals.
+  // Positions for the sites, roughly on a circle and computed without trigonometry: first the four compass points, then
+  // the diagonals.
   const around = [
     [0, 1],
     [1, 0],
@@ -72,7 +73,10 @@ function drawSites(size: number): Site[] {
   });
 }
 
-/** Draws a link latency so low that a round trip over three links is shorter than any election timeout. */
+/**
+ * Picks a random link latency. The range is low enough that even a round trip across three links is shorter than any
+ * election timeout.
+ */
 function drawLatency(dice: Dice): LatencySpec {
   const min = dice.between(1, 10) * MS;
   if (dice.chance(25)) return { kind: 'exponential', min, mean: 2 * MS };
@@ -108,7 +112,8 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Add clock drift only under Raft, to test leases. Under Dynamo it would only disable some checks.
+  // Clock drift is added only to Raft runs, where it tests leader leases. In Dynamo runs it would test nothing, and
+  // some property checks would have to be skipped.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -120,7 +125,10 @@ function drawHosts(
   }));
 }
 
-/** Draws optional Dynamo and client behaviours. Raft runs get only those that the profile sets. */
+/**
+ * Randomly chooses optional Dynamo and client behaviours for a test run. Client retries and deletes are random only
+ * under Dynamo; a Raft run has them only if the `Profile` asks for them.
+ */
 function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
   const dynamo = !isLogged(mode);
   const asksAgain = retryAfter ?? (dynamo && dice.chance(30) ? dice.between(50, 200) * MS : 0);
@@ -145,7 +153,8 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The request interval, which also sets the deadline: long enough for any reply in a healthy system.
+  // The minimum gap between a client's requests. The client's deadline is set just below this gap, so the gap is long
+  // enough for any reply in a healthy system.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -230,7 +239,10 @@ function serviceOf(
   };
 }
 
-/** Mergeable data types by key. Workloads update the counter; scripted requests edit the others. */
+/**
+ * The CRDT type of each of the three keys. The clients' workloads update the counter, and scripted requests edit the
+ * set and the text.
+ */
 const MERGING = { red: 'counter', green: 'set', blue: 'text' } as const;
 
 function merged(scenario: Scenario, dice: Dice): Scenario {
@@ -255,7 +267,10 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
   };
 }
 
-/** Replica counts to draw from, by protocol type. 4 replicas tolerate one Byzantine replica; 7 tolerate two. */
+/**
+ * The replica counts that a random run chooses from, for each type of protocol. Blockchains (`blocks`) get at least 4,
+ * since tolerating one Byzantine replica takes 4, and two takes 7.
+ */
 const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
 
 /** Draws random settings for both blockchain protocols; the service's mode selects one of them. */

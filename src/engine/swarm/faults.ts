@@ -35,7 +35,10 @@ function drawCrash(dice: Dice, { hosts }: Breakable, at: number): Intervention[]
   ]);
 }
 
-/** Draws a fault of this kind or its repair, so that both recur throughout the run. */
+/**
+ * Randomly returns either a fault of this kind or a repair of one, so that faults keep coming and going throughout the
+ * run.
+ */
 function drawFault(
   dice: Dice,
   { fibres, hosts }: Breakable,
@@ -76,7 +79,8 @@ export function drawFaults(
   profile: Profile,
   end: number,
 ): Intervention[] {
-  // Disable some fault kinds per run, because all kinds at once mask each other's effects.
+  // Give each kind of fault a 40% chance of being left out of this run. If every run had every kind, the faults would
+  // mask each other's effects.
   const usual = Object.entries(DEFAULT_FAULT_WEIGHTS).map(([kind, often]) => [
     kind,
     dice.chance(40) ? 0 : often,
@@ -146,7 +150,10 @@ export function drawModeSwitches(
 
 /** Number of operations that even the slowest client completes before the faults are repaired. */
 const OPERATIONS = 22;
-/** The classes of messages between replicas. `OF_CLIENTS` lists those of client and forwarded requests. */
+/**
+ * The classes of message that replicas send to each other. `OF_CLIENTS` lists the classes used for a client's request
+ * and its reply, also when a replica forwards them.
+ */
 const BETWEEN: readonly MessageName['class'][] = ['request', 'copy', 'answer', 'repair', 'vote'];
 const OF_CLIENTS: readonly MessageName['class'][] = ['request', 'answer'];
 
@@ -186,7 +193,7 @@ export function drawCrdtEdits(
     const place = dice.below(20);
     const [key, name, fields] = dice.oneOf([
       ['green', 'add', { item }],
-      // Add a unique item, which no random `remove` can target.
+      // The suffix makes this item unique, so none of the random `remove` operations can delete it.
       ['green', 'add', { item: `${item} ${acts.length}` }],
       ['green', 'remove', { item }],
       ['blue', 'write', { text: item }],

@@ -30,7 +30,10 @@ function partition(dice: Dice, hosts: readonly string[], at: Micros): Interventi
   return pairs.length === 0 ? [healed] : [healed, { kind: 'block', at, pairs }];
 }
 
-/** Adds a partition to the timeline after each election, or after `patience` without one, until `end`. */
+/**
+ * Adds a new random partition to the run's timeline after each election, and whenever the time `patience` passes
+ * without an election. Adds none after the time `end`.
+ */
 export function withNemesis(
   run: Run & { readonly scenario: Scenario },
   dice: Dice,

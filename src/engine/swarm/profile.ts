@@ -6,7 +6,10 @@ import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
-/** Relative weight of each fault kind. Its repair is drawn about as often. */
+/**
+ * How often each kind of fault is chosen in a random run, relative to the other kinds. Each kind is repaired about as
+ * often as it is injected.
+ */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
   | 'cut'
@@ -41,7 +44,7 @@ export interface Profile {
   readonly merging: boolean;
   /** If true, clients pay each other through an interbank service instead of from wallets. */
   readonly paying: boolean;
-  /** If true, clocks may differ from the start of the run. */
+  /** If true, the hosts' clocks may be offset from each other when the run starts, and may drift. */
   readonly clocks: boolean;
   /** Clock drift per site, in microseconds per second; null = random. */
   readonly drifts: readonly number[] | null;
@@ -49,7 +52,10 @@ export interface Profile {
   readonly changes: Micros | null;
   /** If true, each new membership omits at most one host, as in a rolling replacement. */
   readonly rolling: boolean;
-  /** Repartitions the hosts at each election, or after this many microseconds without one; 0 = off. */
+  /**
+   * If not 0, the hosts are split into a new partition at every election, and also whenever this many microseconds pass
+   * without an election.
+   */
   readonly nemesis: Micros;
   /** Number of mode switches; null = random. */
   readonly switches: number | null;
@@ -59,13 +65,22 @@ export interface Profile {
   readonly transfers: Micros;
   /** Maximum disk latency in microseconds; null = random. */
   readonly disk: Micros | null;
-  /** If set, a crash hits one host, which restarts within this many microseconds; null = random crashes. */
+  /**
+   * If set, each crash takes down a single host, which restarts within this many microseconds. If null, crashes and
+   * restarts are drawn at random.
+   */
   readonly downtime: Micros | null;
   /** Number of sites, each with one replica; null = random. */
   readonly places: number | null;
-  /** If true, clients stop when faults are repaired, so new writes cannot mask missed ones; null = random. */
+  /**
+   * If true, clients stop sending once the faults are repaired, so that new writes cannot hide a write that a replica
+   * missed. If null, this is chosen at random.
+   */
   readonly stops: boolean | null;
-  /** Microseconds before the first fault. `pace` is the mean gap between faults; null = random. */
+  /**
+   * The time in microseconds before the first fault. The next field, `pace`, is the mean time between faults, or null
+   * to choose that at random.
+   */
   readonly calm: Micros;
   readonly pace: Micros | null;
 }
@@ -88,7 +103,8 @@ export const DEFAULT_PROFILE: Profile = {
   rolling: false,
   nemesis: 0,
   switches: null,
-  // Off by default, so that existing seeds keep producing the same runs.
+  // By default no individual message is dropped, held or duplicated, so that existing seeds keep producing the same
+  // runs.
   touches: 0,
   transfers: 0,
   disk: null,

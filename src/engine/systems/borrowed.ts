@@ -19,13 +19,16 @@ const shareService = (a: Scenario, b: Scenario): boolean =>
     ([id, service]) => service.keys && keyGroupsOf(service) === keyGroupsOf(b.services[id]),
   );
 
-/** The number of clients that are in only one of the two scenarios. */
+/** Measures how much two scenarios differ, as the number of client ids that appear in only one of them. */
 function distance(a: Scenario, b: Scenario): number {
   const ids = [...a.clients, ...b.clients].map(({ id }) => id);
   return 2 * new Set(ids).size - ids.length;
 }
 
-/** Adds to the scenario each strategy of the case study `known` that is valid in it. */
+/**
+ * Copies the strategies (named sets of settings) of the case study `known` into `scenario`, skipping those that are not
+ * valid for that scenario.
+ */
 function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   const plain = runOf({ ...known, scenario }, {}, 1);
   const fitting = Object.entries(known.scenario.strategies ?? {}).filter(
@@ -34,7 +37,10 @@ function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   return { ...scenario, strategies: { ...Object.fromEntries(fitting), ...scenario.strategies } };
 }
 
-/** Finds the built-in case study most similar to a scenario. `hasStory` is true if its demos apply too. */
+/**
+ * Finds the built-in case study most similar to a custom scenario, so that its controls can be reused. `hasStory` is
+ * true if the case study's demos also work with this scenario.
+ */
 export function borrowedSystem(
   scenario: Scenario,
 ): (Carried & { readonly hasStory: boolean }) | undefined {
@@ -49,7 +55,8 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // Add a view for each of the scenario's services that the case study lacks, so that the user can see it.
+  // The scenario may have services that its case study does not know. Add a view for each of them, so that the user can
+  // display it.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

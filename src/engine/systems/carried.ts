@@ -19,7 +19,10 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/** Rebuilds a case study file, unvalidated, from its scenario and its other fields (`rest`). */
+/**
+ * Reassembles the contents of a case study file from its scenario and its remaining fields (`rest`). The result is not
+ * validated.
+ */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
@@ -28,7 +31,10 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
 }
 
-/** The path of the case study item (such as a demo or metric) that contains a validation problem. */
+/**
+ * Given a validation problem in a case study, returns the path of the whole item (such as a demo or a metric) in which
+ * the problem lies.
+ */
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
@@ -52,7 +58,10 @@ export interface Carried {
   readonly record: SystemRecord;
   /** Name of the built-in case study whose text is used if the record has none of its own. */
   readonly builtIn?: string;
-  /** Fields from which an item was dropped because it refers to something that the scenario lacks. */
+  /**
+   * Names of the case study's fields that lost an item because the item referred to something that the scenario does
+   * not have.
+   */
   readonly reduced: readonly string[];
 }
 
@@ -65,7 +74,10 @@ export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   return parsed.ok ? parsed.value : scenario;
 }
 
-/** A scenario's `system` field: a built-in name, or an inline case study without its scenario. */
+/**
+ * Returns the case study that a scenario belongs to, as stored in its `system` field: either the name of a built-in
+ * one, or an inline definition that omits the scenario itself.
+ */
 export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   const base = withoutVariant(scenario);
   return typeof base === 'string' ? base : base.system;
@@ -79,11 +91,17 @@ export interface CarriedSystemReport {
   readonly carried: Carried | undefined;
   /** The first problem that caused part or all of the case study to be dropped. */
   readonly problem: Problem | undefined;
-  /** Paths of the dropped parts, such as `tries.ID`. Empty if the whole case study was dropped. */
+  /**
+   * Paths of the invalid parts that were dropped from the case study, such as `tries.ID` for one demo. Empty if the
+   * case study was dropped as a whole.
+   */
   readonly omitted: readonly string[];
 }
 
-/** Names a case study item by its id if it has one, because indexes shift as items are dropped. */
+/**
+ * Turns the path of a list item into a name such as `field.id`. The item's id is preferred to its index, because
+ * indexes shift when invalid items are dropped from the list.
+ */
 function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;
   const list = rest[field];
@@ -92,7 +110,10 @@ function partName(rest: UnknownFields, part: readonly string[]): string {
   return typeof id === 'string' ? `${field}.${id.slice(0, 40)}` : part.join('.');
 }
 
-/** Why `scenario.system` resolves to no case study: an unknown name, or an invalid base scenario. */
+/**
+ * Returns the reason why `scenario.system` does not lead to a case study: either the name is unknown, or the scenario
+ * in its `variantOf` field is invalid. Undefined if there is no such problem.
+ */
 function baseProblem({ system }: Scenario): Problem | undefined {
   const base = isFields(system) ? system['variantOf'] : system;
   const path = isFields(system) ? 'variantOf' : 'system';
@@ -107,7 +128,10 @@ function baseProblem({ system }: Scenario): Problem | undefined {
   return typeof parsed.value.system === 'string' ? baseProblem(parsed.value) : undefined;
 }
 
-/** Like `systemOf`, but also reports which parts of the case study were dropped and why. */
+/**
+ * Returns the case study that a scenario names or embeds, like `systemOf`. Also reports which invalid parts of it were
+ * dropped, and why.
+ */
 export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;

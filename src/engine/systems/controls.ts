@@ -27,7 +27,7 @@ interface ViewControls {
   /** The strategies, modes or `default` that the user can switch between. If absent: CP, AP and Tunable. */
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
-  /** At most four rows. */
+  /** The rows of the scoreboard, at most four. */
   readonly scoreboard?: readonly ScoreboardRow[];
 }
 
@@ -45,7 +45,10 @@ export interface Controls extends ViewControls {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
-    /** Simulated time at which each cell is measured, and at which clicking it opens the run. Default: the end. */
+    /**
+     * The simulated time at which the comparison table's cells are measured. Clicking a cell opens its run at this
+     * time. The default is the end of the run.
+     */
     readonly at?: Micros;
   };
 }

@@ -24,7 +24,7 @@ export type ReleasedAction =
   | { readonly kind: 'strategy'; readonly name: string }
   /** Playback speed in simulated seconds per second, until the demo ends. */
   | { readonly kind: 'speed'; readonly factor: number }
-  /** No action: the scenario itself does something at this time. */
+  /** A demo step that only waits, because the scenario's own timeline does something at this time. */
   | { readonly kind: 'watch' };
 
 interface Step {
@@ -38,19 +38,25 @@ interface Step {
 
 /** A scripted demo, which the user can follow by hand or play automatically. */
 export interface Try {
-  /** Identifies the demo's captions. */
+  /** The demo's id, under which its captions are looked up. */
   readonly id: string;
-  /** The steps in order, each timed from the first. A demo starts with no faults and in the scenario's own mode. */
+  /**
+   * The demo's steps in order, each with its time counted from the first step. A demo starts with no faults and in the
+   * scenario's default mode.
+   */
   readonly steps: readonly Step[];
   /** The host whose value label on the map shows the demo's result. */
   readonly look: string;
   /** The service and key that the map and the clients' phone screens show during the demo. */
   readonly sight: NonNullable<Scenario['shown']>;
-  /** Start time in the run, chosen so that the scenario's own events do not interfere. */
+  /**
+   * The simulated time at which the demo starts. It is chosen so that the events in the scenario's own timeline do not
+   * interfere with the demo.
+   */
   readonly from: Micros;
 }
 
-/** Converts a scripted demo to the deprecated format, omitting the kinds of step that it lacks. */
+/** Converts a scripted demo to the deprecated format. Steps of a kind that the old format does not have are left out. */
 export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => ({
   id,
   from,
@@ -99,7 +105,10 @@ const payments: Summarizer = (simulation) => {
   };
 };
 
-/** Functions that compute a run's summary numbers, for each case study of the earlier release. */
+/**
+ * Part of the deprecated API: for each case study that an earlier release had, the function that computes a run's
+ * summary numbers.
+ */
 export const SUMMARIZERS: Readonly<Record<string, Summarizer>> = {
   trains(simulation) {
     const value = valueIn(TRAINS.readings, simulation);

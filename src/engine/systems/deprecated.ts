@@ -56,7 +56,10 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'paytm wallet-majority': 'majority',
 };
 
-/** The name of a claim's run in the output of the CLI's `systems --json`. */
+/**
+ * The name under which `systems --json` prints the run for this case study setup. Names that were already released are
+ * kept, through `RELEASED_NAMES`.
+ */
 export function runName({ scenario }: record.SystemRecord, setup: record.Setup): string {
   const name = [setup.variant, setup.strategy].filter(Boolean).join('-') || 'default';
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
@@ -98,7 +101,10 @@ function released(system: record.SystemRecord): System {
   };
 }
 
-/** Only the case studies of the earlier release. Later ones are available only as `SystemRecord`s. */
+/**
+ * Returns, in the deprecated `System` format, the case studies that existed when that format was released. Newer ones
+ * are available only as `SystemRecord`s.
+ */
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 

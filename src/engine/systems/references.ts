@@ -51,7 +51,10 @@ function* unique(ids: readonly string[], pathOf: (index: number) => string): Fou
 
 const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
-/** The ids found by `idsIn`, plus the ids of links, payment stages and payment calls. */
+/**
+ * Collects the ids that these scenarios define and a case study may refer to. Adds the ids of links, payment stages and
+ * payment calls to the basic ones from `idsIn`.
+ */
 function allIds(scenarios: readonly Scenario[]): Ids {
   const flows = scenarios
     .flatMap(({ services }) => Object.values(services))
@@ -153,7 +156,10 @@ class Checker {
     return Object.keys(this.system.scenario.strategies ?? {});
   }
 
-  /** An invalid variant is reported once, not again for everything that refers to it. */
+  /**
+   * Checks that `setup` names an existing variant and strategy, and that they give a valid scenario. The last check is
+   * skipped for a variant already reported as invalid, to avoid repeating that error.
+   */
   private setup(setup: Setup, path: string) {
     const { variant, strategy } = setup;
     const problem =
@@ -175,7 +181,8 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // Reject a metric named like an outcome (such as `ok`): conditions would read the name as a literal.
+    // `to` is the metric to compare with. Reject it if it has the same name as an outcome, such as `ok`, because the
+    // condition would treat that name as the outcome itself.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);
@@ -312,7 +319,8 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // Exclude `crashLeader` variants: clicking a grid cell opens its run in the UI, which cannot play them.
+    // Variants with `crashLeader` cannot be columns of the comparison grid. Clicking a cell opens its run in the UI,
+    // which cannot perform that conditional crash.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
@@ -359,7 +367,10 @@ class Checker {
   }
 }
 
-/** Returns the scenario's problems if any, else all other problems. `system` must already fit the schema. */
+/**
+ * Validates a case study that already fits the schema. If its scenario is invalid, returns only the scenario's
+ * problems. Otherwise returns the other problems, such as references to things that do not exist.
+ */
 export function referenceProblems(
   system: SystemRecord,
   resolver: SetupResolver,

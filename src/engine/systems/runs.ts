@@ -14,7 +14,8 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
     if (assign(scenario, path, value as Setting['value'])) throw new Error(`no field ${path}`);
   }
   if (only) {
-    // Generate the background clients first, so that they can be filtered individually.
+    // `crowd` is only a recipe for background clients. Expand it into a list of clients first, so that the `only`
+    // filter can keep or drop each one.
     const { crowd: _, ...listed } = expandCrowd(scenario);
     scenario = listed;
   }
@@ -74,14 +75,20 @@ function crashLeader(
   return true;
 }
 
-/** The time until which claims can share one simulation: this claim's first crash, poll or measurement. */
+/**
+ * A claim is an expected value of a metric. Returns the time until which `claim` can share a simulation with other
+ * claims: when it first crashes a leader, starts polling a condition, or is measured.
+ */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
   const fault = variantOf(system, claim).crashLeader;
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
-/** Measures a claim's metric, continuing from `begun` without modifying it. Returns NaN if there is no value. */
+/**
+ * Returns the value of the metric that `claim` (an expected result) is about, or NaN if there is none. If the
+ * simulation `begun` has to run further for that, a clone of it is used.
+ */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;
@@ -101,7 +108,10 @@ const isSameSetup = (a: Setup, b: Setup): boolean =>
 export const distinct = (setups: readonly Setup[]): Setup[] =>
   setups.filter((one, at) => setups.findIndex((other) => isSameSetup(one, other)) === at);
 
-/** Simulates one variant and strategy with one seed, as far as its claims need. Returns their values by claim id. */
+/**
+ * Simulates one variant and strategy of a case study with one seed, and measures the values that its claims (expected
+ * results) predict. Stops once all are measured. Returns the values by claim id.
+ */
 export function measureClaims(
   system: SystemRecord,
   setup: Setup,

@@ -259,8 +259,8 @@ function reservedNameProblems(data: unknown): Problem[] {
 }
 
 /**
- * Validates shape, scenario, then references, returning the first failing stage's problems. `hasText` is false for
- * built-in case studies, whose text loads separately.
+ * Validates a case study in three stages: its structure, its scenario, then its references. Returns the problems of the
+ * first stage that fails. Pass `hasText` as false for built-in case studies, whose text is loaded separately.
  */
 export function judgeSystem(
   data: unknown,

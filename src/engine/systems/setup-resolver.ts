@@ -1,6 +1,6 @@
 /**
- * Resolves and caches a case study's scenarios. Their number is capped so that validating a share link cannot block the
- * main thread.
+ * Builds and caches the scenario for each of a case study's combinations of variant, mode and settings. The number of
+ * combinations is capped, so that validating a share link cannot block the main thread.
  */
 import type { Parsed } from '../validation/problem.ts';
 import { resolveScenario } from '../scenario/settings.ts';
@@ -8,7 +8,10 @@ import type { Run, Scenario } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
-/** Maximum number of distinct combinations of variant, mode and settings (including the strategy). */
+/**
+ * Limits how many different setups of a case study may be resolved. A setup is one combination of variant, mode and
+ * settings, where the settings include the strategy.
+ */
 export const SETUPS_MAX = 128;
 
 export class TooManySetups extends Error {}
@@ -16,8 +19,8 @@ export class TooManySetups extends Error {}
 type RunChoices = Pick<Run, 'mode' | 'settings'>;
 
 /**
- * Caches one case study's resolved scenarios. Entries stay valid when validation removes parts of the case study and
- * retries.
+ * Resolves and caches the scenario for each variant, mode and settings of one case study. The cache can be kept when
+ * validation removes invalid parts of the case study and tries again.
  */
 export class SetupResolver {
   private readonly resolved = new Map<string, Parsed<Scenario>>();
@@ -28,7 +31,8 @@ export class SetupResolver {
     { mode, settings }: RunChoices,
     variant?: string,
   ): Parsed<Scenario> {
-    // Validation may remove timeline entries and retry, so the timeline's length is part of the cache key.
+    // Validation may drop invalid entries from the scenario's timeline and then resolve again. Include the timeline's
+    // length in the cache key, so that the second attempt does not get the first one's result.
     const key = JSON.stringify([system.scenario.timeline.length, variant, mode, settings]);
     let found = this.resolved.get(key);
     if (!found) {

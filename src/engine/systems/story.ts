@@ -24,7 +24,10 @@ export type Action =
 export interface TryStep {
   /** Delay from the start of the scripted demo. */
   readonly after: Micros;
-  /** Absent if the step only marks an event in the scenario's own timeline. */
+  /**
+   * What this demo step does. Absent if the step does nothing itself and only accompanies an event that the scenario
+   * already schedules.
+   */
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
   readonly say?: string;
@@ -36,7 +39,7 @@ export interface TryStep {
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
-  /** If set, the next matching ending is shown after this one. */
+  /** If set, the search does not stop at this closing sentence: the next one whose conditions hold is shown after it. */
   readonly continues?: true;
 }
 
@@ -62,7 +65,7 @@ export interface SystemStory {
   readonly endings?: readonly Ending[];
 }
 
-/** `after` is in milliseconds. */
+/** Builds one step of a scripted demo. `after` is its delay from the start of the demo, in milliseconds. */
 export const step = (after: number, action?: Action | null, say?: string): TryStep => ({
   after: ms(after),
   ...(action && { action }),
@@ -72,8 +75,8 @@ export const step = (after: number, action?: Action | null, say?: string): TrySt
 export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
 
 /**
- * Text keys of the sentences that summarize a run with these metric values. `tried` is the scripted demo just
- * played, if any.
+ * Picks the closing sentences for a run of a case study from its metric `values`, and returns their translation keys.
+ * If a demo was just played (`tried`), its own endings take priority.
  */
 export function endingOf(
   story: SystemStory,

@@ -22,7 +22,7 @@ export interface Poll {
 
 /** How a run differs from the case study's base scenario. */
 export interface Variant {
-  /** Keeps only these services, and of their clients only those at these sites. */
+  /** Limits the run to the listed services, and to those of their clients that are at the listed sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
   /** Setting overrides, applied before those of the strategy. */
   readonly settings?: readonly {
@@ -47,18 +47,27 @@ export interface Setup {
 }
 
 export interface Claim extends Setup {
-  /** The key of the claim's description in the case study's text. */
+  /**
+   * Identifies this claim (an expected result of a case study), and is the key under which the case study's text
+   * describes it.
+   */
   readonly id: string;
   readonly reading: string;
   /** When the metric is measured. Absent means at the end of the run. */
   readonly at?: Micros | Poll;
-  /** The expected range of the metric. It must contain the mean and 97% of runs, or all runs if it is a single value. */
+  /**
+   * The expected range of the metric. The mean over all runs must lie in it, and so must at least 97% of the individual
+   * runs. If the range is a single value, every run must have that value.
+   */
   readonly range: Range;
   /** For rare events: the range that the mean must lie in once there are at least 100 runs. */
   readonly mean?: Range;
 }
 
-/** Returns a builder of claims about one variant and strategy. A number as `range` means exactly that value. */
+/**
+ * Returns a function that builds a `Claim`: the expected range of one metric in the run that `setup` describes. If
+ * `range` is a single number, the metric must have exactly that value.
+ */
 export const claimsOn =
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller names it
   <R extends Readings>(setup: Setup) =>
@@ -94,7 +103,10 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];
-  /** If set, interactive runs omit the scenario's timeline; only claims and the gallery preview use it. */
+  /**
+   * If set, the scenario's scripted events (`timeline`) are left out when the user opens this case study. They then
+   * apply only when checking its expected results and in its gallery preview.
+   */
   readonly freePlay?: true;
   /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */
   readonly preview?: Setup;

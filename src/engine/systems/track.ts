@@ -1,12 +1,15 @@
-/** A client moving in a straight line at constant speed. It writes timestamps, which map to positions. */
+/**
+ * Settings for a client that moves in a straight line at constant speed. The value that it writes is the current time,
+ * from which a reader can compute its position.
+ */
 export interface TrackSettings {
   readonly client: string;
-  /** The client that reads the position. */
+  /** The client that reads the moving client's position. */
   readonly watcher: string;
   readonly fromSite: string;
   readonly toSite: string;
   /** The client's speed in km/h. */
   readonly speed: number;
-  /** Metres already travelled when the run starts. */
+  /** The distance in metres that the moving client has already travelled when the run starts. */
   readonly start?: number;
 }

@@ -25,7 +25,9 @@ export const LIMITS = {
   timerMin: 1_000,
   /** Maximum playback time in microseconds, unless the scenario itself is longer. */
   played: 600_000_000,
-  /** Maximum total operations from open-loop clients during playback. */
+  /**
+   * Maximum number of operations that all generated client workloads together may issue over the longest playable time.
+   */
   operations: 1_000_000,
   /** Maximum estimated messages per simulated second from timers and open-loop clients. */
   traffic: 100_000,
@@ -47,7 +49,10 @@ export const LIMITS = {
   backoff: 16,
   /** Maximum rate limit of a service, in writes per second. */
   rate: 100_000,
-  /** Maximum key weight in a workload, and maximum Zipf exponent for the background clients' wallets. */
+  /**
+   * `weight` is the maximum weight of a key in a workload. `skew` is the maximum Zipf exponent with which background
+   * clients pick a wallet.
+   */
   weight: 1_000_000,
   skew: 4,
   money: 1_000_000_000_000,

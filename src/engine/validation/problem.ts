@@ -20,7 +20,10 @@ export type ProblemKind =
   | 'unreachable'
   /** A multi-step payment's state machine loops back to the stage `id`. */
   | 'endless'
-  /** A multi-step payment calls `act` on a `key` that `service` lacks, or that does not support `act`. */
+  /**
+   * A step of a multi-step payment asks `service` to perform the operation `act` on `key`, but the service has no such
+   * key or the key does not support that operation.
+   */
   | 'not-served'
   /** A consistency level or replica count (`level`) exceeds the number of replicas (`of`). */
   | 'too-many-copies'
@@ -28,20 +31,26 @@ export type ProblemKind =
   | 'contradicts';
 
 export type FieldConflictKind =
-  /** A lower bound is above its upper bound, or a value is below the one before it. */
+  /**
+   * The field's value is greater (`above`) or less (`below`) than that of the field that it conflicts with, e.g. a
+   * minimum above its maximum.
+   */
   | 'above'
   | 'below'
-  /** The fields are equal but must differ, or differ but must be equal. */
+  /** With `same`, two fields are equal but must differ. With `differ`, they differ but must be equal. */
   | 'same'
   | 'differ'
   /** Two lists must have the same length. */
   | 'lengths'
-  /** The fields must be given together, or are mutually exclusive. */
+  /** `together`: the two fields must be given together. `either`: they are mutually exclusive. */
   | 'together'
   | 'either'
   /** Every host is configured as a coordinator only, so none stores a replica. */
   | 'nobody-keeps'
-  /** A SERIAL level is combined with, respectively, another level, a sloppy quorum, a CRDT or a staleness bound. */
+  /**
+   * The four `serial-` kinds mean that a SERIAL consistency level is combined with something incompatible: another
+   * level (`mixed`), a sloppy quorum (`sloppy`), a CRDT (`merging`) or a staleness bound (`age`).
+   */
   | 'serial-mixed'
   | 'serial-sloppy'
   | 'serial-merging'

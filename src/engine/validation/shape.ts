@@ -21,9 +21,9 @@ export function parseShape<T extends v.GenericSchema<unknown, unknown>>(
 }
 
 export interface ShapeReport {
-  /** The parsed value, including its invalid parts. */
+  /** The parser's output. It is returned even if validation failed, so it may contain invalid fields. */
   readonly value: unknown;
-  /** At most one problem per field. */
+  /** The validation errors, at most one per field. */
   readonly problems: readonly Problem[];
   /** True if the structure matches the schema, even if some values are out of range. */
   readonly isBuilt: boolean;

@@ -2,7 +2,10 @@
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
-/** A valibot schema, typed to expose its nested schemas and literals. A `v.pipe` looks like its first schema. */
+/**
+ * A valibot schema, with a type that exposes the schemas and literals nested in it. A schema built with `v.pipe` has
+ * the same fields as the pipe's first schema, so it needs no case of its own.
+ */
 export type Schema = v.GenericSchema &
   (
     | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
@@ -99,7 +102,10 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/** Renames and maps fields. If the new name is taken, a field keeps its name, so that validation rejects it. */
+/**
+ * Renames each field with `rename` and converts its value with `change`. If the new name is already taken, the field
+ * keeps its old name, so that validation later rejects it as unknown.
+ */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,
@@ -139,8 +145,8 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // Prefer a normalized value that fits the union. Otherwise use any, so that "999" is reported as out of range, not as
-  // a string.
+  // Prefer a normalized value that matches its option of the union. Failing that, take any value that normalization
+  // changed, so that "999" is reported as a number out of range, not as a string.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

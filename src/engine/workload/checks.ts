@@ -19,7 +19,10 @@ import type {
 import { SimulatedClients } from './clients.ts';
 import type { ClientConfig } from './clients.ts';
 
-/** Structurally identical to `Checks` in the scenario types. */
+/**
+ * When a client polls for the outcome of a pending payment. Same fields as `Checks` in the scenario types, where they
+ * are documented.
+ */
 export interface CheckSchedule {
   readonly first: Micros;
   readonly pause: Micros;
@@ -28,11 +31,14 @@ export interface CheckSchedule {
 }
 
 export interface PollingPolicy {
-  /** Undefined means that clients poll only when the user asks. */
+  /** When clients poll for the outcome of a write. If undefined, they poll only when the user tells them to. */
   readonly checks: CheckSchedule | undefined;
   /** True if the key's value records the id of each write, so that clients can poll for a write's outcome. */
   readonly keeps: (key: Key) => boolean;
-  /** The write's outcome according to the key's content; null if unfinished or not recorded. */
+  /**
+   * Looks up the outcome of write `id` in the key's `content`. Null if the write has not finished, or if `content` has
+   * no record of it.
+   */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
   /** Returns a change that cancels write `id` so it cannot apply later, or null if `content` already records it. */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
@@ -41,7 +47,7 @@ export interface PollingPolicy {
 /** Polling state of a write whose outcome was unknown (shown as Pending). */
 export interface Inquiry {
   readonly id: OperationId;
-  /** Number of polls sent. `nextAt` is the time of the next poll, or null if none is scheduled. */
+  /** The number of status polls sent so far. */
   readonly checks: number;
   readonly nextAt: Micros | null;
   readonly pause: Micros;
@@ -51,10 +57,16 @@ export interface Inquiry {
   readonly told: string | null;
 }
 
-/** Client index offset for the operation ids of status polls, so that they cannot collide with other ids. */
+/**
+ * A status poll's operation id is built from the client's index plus this offset, so that it cannot collide with the id
+ * of any other operation.
+ */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
-/** Maximum pending writes polled per client, newest first. Their replies also resolve the older writes. */
+/**
+ * A client polls the status of at most this many pending writes, the newest ones. The replies also reveal the outcome
+ * of its older pending writes to the same key.
+ */
 const AT_ONCE = 4;
 
 const idOf = (parent: OperationId, step: number): OperationId =>
@@ -70,7 +82,10 @@ function contentIn({ outcome, seen, data, is }: Reply): Content | null {
 
 export class CheckingClients extends SimulatedClients {
   private readonly conducts: readonly PollingPolicy[];
-  /** Each client's polling states, oldest first. The inner lists are immutable. */
+  /**
+   * For each client, the writes with an unknown outcome whose status it polls, oldest first. The inner lists are
+   * immutable.
+   */
   private readonly inquiries: (readonly Inquiry[])[];
 
   /** For each client, the send times of its latest status polls. */
@@ -123,7 +138,10 @@ export class CheckingClients extends SimulatedClients {
     this.afterwards(now, open, out);
   }
 
-  /** Starts polling if the operation's outcome is unknown; otherwise uses its reply to resolve earlier writes. */
+  /**
+   * Called after a reply. If an update's outcome is still unknown, schedules status checks for it. Any other reply is
+   * used to learn the outcome of the client's earlier unresolved writes.
+   */
   private afterwards(now: Micros, id: OperationId | null, out: ClientOut): void {
     if (id === null) return;
     const { client, op, outcome, reply } = this.history.operation(id)!;
@@ -170,7 +188,8 @@ export class CheckingClients extends SimulatedClients {
       const told = policy.told(op.key, content, id, op.change);
       const nextAt = told === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // Cancel one write at a time; the reply triggers the next cancellation.
+      // Send at most one cancellation request here (`isCalledOff`). Its reply runs this function again, which then
+      // cancels the next write.
       const change = policy.checks && policy.callOff(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);
@@ -179,7 +198,10 @@ export class CheckingClients extends SimulatedClients {
     if (policy.checks) this.resume(now, client, policy.checks, out);
   }
 
-  /** Resumes polling a write that was suspended by the `AT_ONCE` limit, once there is room. */
+  /**
+   * A client polls the status of at most `AT_ONCE` pending writes at a time. If it is now below that limit, this
+   * resumes polling for the newest write that was put on hold.
+   */
   private resume(
     now: Micros,
     client: ClientId,

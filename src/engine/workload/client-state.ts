@@ -25,14 +25,20 @@ export interface OpenOperation {
    */
   round: number;
   isInDoubt: boolean;
-  /** Number of attempts sent in this retry round. `refused` counts those definitely refused. */
+  /**
+   * Number of times that the request has been sent since the client last retried the whole operation. `refused` counts
+   * the attempts that were definitely refused.
+   */
   attempts: number;
   refused: number;
   /** Time of the next attempt; Infinity means never. */
   againAt: Micros;
 }
 
-/** A request in the waiting room. A user's request is already in the history, so only its id is queued. */
+/**
+ * A request in the admission queue. A generated request is queued as its `Operation`. One made by the user is already
+ * in the history, so only its id is queued.
+ */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -46,13 +52,19 @@ export interface ClientState {
   /** Jepsen-style process number, replaced after each unknown outcome. */
   process: number;
   open: OpenOperation | null;
-  /** A finished operation that will be repeated under a new id after its backoff. */
+  /**
+   * An operation whose attempt has ended and that the client will retry under a new id once its backoff delay has
+   * passed. Null if there is none.
+   */
   repeat: OpenOperation | null;
   /** The client's current site and coordinator. Changed by a `move` intervention. */
   place: number;
   slot: Slot;
   replica: ReplicaId;
-  /** The last structured value that this client saw for each key. The record is replaced, never mutated. */
+  /**
+   * For each key, the last structured value (such as a list) that this client saw. This object is replaced on each
+   * change, never mutated.
+   */
   shown: Readonly<Record<Key, Content>>;
   /** The highest log position seen in any reply; null if the service has no session guarantees. */
   position: LogPosition | null;
@@ -62,7 +74,10 @@ type Alarm = 'arrival' | 'deadline' | 'retry';
 export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
-/** Token of the waiting room's timer, which runs as client 0's. No real operation number reaches 2 ** 24. */
+/**
+ * Token of the timer that admits clients from the waiting room. It is scheduled as an alarm of client 0, and cannot
+ * clash with that client's own alarms because no operation number reaches 2 ** 24.
+ */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 
 export function advanceSession(state: ClientState, reply: Reply | null | undefined): void {
@@ -70,7 +85,10 @@ export function advanceSession(state: ClientState, reply: Reply | null | undefin
   if (!state.position || isBefore(state.position, reply.position)) state.position = reply.position;
 }
 
-/** Adds the `linearizable` flag, or else the session's log position, to a read request. */
+/**
+ * Prepares a read request. A linearizable read gets the `linearizable` flag. Any other read carries the latest log
+ * position that the client has seen, so that it is not served older data.
+ */
 export function asRead(request: Request, { position }: ClientState, linearizable = false): Request {
   if (linearizable) return { ...request, linearizable };
   return position ? { ...request, after: position } : request;

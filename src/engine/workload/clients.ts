@@ -64,7 +64,10 @@ function operationOf(manual: ManualRequest): Operation {
 }
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
-/** Upper bound on attempts per retry round, used to give each attempt a distinct random stream. */
+/**
+ * An upper bound on the attempts in one round of retries. It is used to combine round and attempt into one number, so
+ * that each attempt gets its own random draws.
+ */
 const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
@@ -186,8 +189,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Ends a retry round. Closes the operation unless it is unanswered and the `retry` policy repeats it under the same
-   * id.
+   * Handles the result of one try at an operation. If the operation failed or timed out and the client's `retry` policy
+   * allows another try, schedules that under the same id. Otherwise finishes the operation.
    */
   private endTry(
     now: Micros,
@@ -200,7 +203,8 @@ export class SimulatedClients implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.round];
     if (pause === undefined) {
-      // Report a timeout even if the last attempt was refused, since an earlier one may have taken effect.
+      // No retries are left or needed. If an earlier attempt may have taken effect (`isInDoubt`), report a timeout even
+      // when the last attempt was refused, because the overall outcome is unknown.
       return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.round++ === 0) this.firstTries.set(open.id, open.id);
@@ -243,14 +247,15 @@ export class SimulatedClients implements ClientPort {
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // A client with `follows` models the writer at another site, so it shares the writer's session.
+    // A client that `follows` a writer stands for the same person reading from another site, so its session takes over
+    // what the writer's session has seen.
     if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
 
   /**
-   * Invokes a user's or script's request. A busy client drops it but still counts it, so that later operations get the
-   * same random draws in every mode.
+   * Sends a request made by the user or a script. A busy client drops the request but still uses up an operation
+   * number. Random draws depend on that number, so later operations get the same draws in every mode.
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     if (!this.acceptsRequest(client)) {
@@ -268,14 +273,17 @@ export class SimulatedClients implements ClientPort {
     return open !== null || repeat !== null;
   }
 
-  /** False if the client is busy, or has a request in the waiting room that a new user request would overtake. */
+  /**
+   * True if the user can send a request through this client now. The client must be idle and have no request in the
+   * admission queue (`room`), which the new request would overtake.
+   */
   acceptsRequest(client: ClientId): boolean {
     return !this.isBusy(client) && !this.room.clients.includes(client);
   }
 
   /**
-   * Issues a workload request, or queues it if there is a waiting room. Without one, a busy client abandons its open
-   * operation, or skips the new one if it has a `retry` policy.
+   * Sends a generated request, or queues it if the scenario has an admission queue. Without that queue, a busy client
+   * abandons its open operation, unless it has a `retry` policy: it then skips the new request.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {

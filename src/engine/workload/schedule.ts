@@ -2,7 +2,10 @@
 import { uniformInteger } from '../kernel/random.ts';
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
 
-/** Structurally identical to `Workload` in the scenario types. */
+/**
+ * The settings of an open-loop workload, which sends requests regardless of replies. It has the same fields as
+ * `Workload` in the scenario types.
+ */
 export interface OpenLoop {
   readonly gapMin: Micros;
   readonly gapMax: Micros;
@@ -19,7 +22,10 @@ export interface OpenLoop {
   readonly blind?: boolean;
   /** If true, blind writes store the current time in milliseconds. */
   readonly writesTime?: boolean;
-  /** Fraction of blind writes (0..1) that delete the balance. */
+  /**
+   * The fraction (0 to 1) of blind writes that delete the key instead of storing a value. A blind write overwrites the
+   * value without reading it.
+   */
   readonly removeShare?: number;
   /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   readonly change?: 'pay' | 'add';
@@ -58,7 +64,10 @@ export function nextArrival(
 const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
-/** When a `gap` between requests that starts at `at` ends, if time passes `times` times faster from `start` to `end`. */
+/**
+ * Returns the time of the next request, which is normally `gap` after `at`. During the traffic surge from `start` to
+ * `end`, the gap elapses `times` times faster.
+ */
 function rushed(
   { start, end, times }: NonNullable<OpenLoop['rush']>,
   at: Micros,
@@ -91,7 +100,10 @@ function pick({ keys, weights }: OpenLoop, draw: number): number {
 
 const summed = new WeakMap<readonly number[], readonly number[]>();
 
-/** Interned operations, per key list. Saves memory: the history keeps every operation, and most repeat. */
+/**
+ * Cache of operation objects for each list of keys, so that identical operations share one object. This saves memory,
+ * because the history keeps every operation and most are identical.
+ */
 const plain = new WeakMap<readonly Key[], Map<number, Operation>>();
 const MOST_SHARED = 10_000;
 

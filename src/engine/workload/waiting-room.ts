@@ -52,8 +52,8 @@ export class WaitingRoom<T> {
   }
 
   /**
-   * Admits queued requests of ready clients, oldest first, up to the rate. Returns when to call again, or null if no
-   * new timer is needed.
+   * Lets queued requests in, oldest first, within the rate limit, skipping clients for which `isReady` is false.
+   * Returns the time at which to call this again, or null if the caller need not set a new timer.
    */
   admit(
     now: Micros,

@@ -32,7 +32,10 @@ const written = (it: ValueNounsEn) => ({
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /** Shown when a client cannot send a request because it still awaits a reply in the compared runs `systems`. */
+  /**
+   * The message shown when a client cannot send a request because its previous one is still unanswered in some of the
+   * side-by-side runs. `systems` lists those runs.
+   */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
@@ -41,7 +44,10 @@ const written = (it: ValueNounsEn) => ({
   headline: {
     available: (p: { sides: number }): string =>
       p.sides === 0 ? 'Available' : `Available on ${p.sides === 2 ? 'both' : 'all'} sides`,
-    /** Heading for the runs' shares of answered requests. Replaces `available` when no run stayed available. */
+    /**
+     * The heading above the fraction of requests that each compared run answered. It is shown instead of the
+     * `available` heading when none of the runs stayed available.
+     */
     answered: (p: { sides: number }): string =>
       p.sides === 0 ? 'Answered' : 'Answered on the worst side',
     fastest: 'Fastest',

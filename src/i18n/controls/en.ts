@@ -12,7 +12,10 @@ export const en = {
   scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
-    /** Default labels, used when the scenario has no case study to supply them. */
+    /**
+     * `reconciliation`, `moneyCreated` and `reading` are fallback labels for metrics. They are used when the scenario
+     * has no case study that supplies its own.
+     */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',

@@ -7,7 +7,7 @@ export interface ValueNounsEn extends ValueNouns {
   readonly does: ChangePhrase;
   readonly did: ChangePhrase;
   readonly nouns: ByChange<string> & { readonly check: string };
-  /** The change with its indefinite article, e.g. "a payment". */
+  /** The noun for one change to the value, with its indefinite article, e.g. "a payment". */
   readonly a: string;
   /** Names a change, e.g. "payment of ₹400", or just "like" where the amount is always one. */
   readonly named: ChangePhrase;

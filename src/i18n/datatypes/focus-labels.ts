@@ -3,10 +3,16 @@ import { upperFirst } from './record.ts';
 
 interface FocusLabels {
   readonly label: string;
-  /** Panel captions: `about` for data on the displayed key only, `all` for data on the whole system. */
+  /**
+   * Captions that say what a panel covers. `about` is for a panel that covers only the displayed key, and `all` for one
+   * that covers the whole system.
+   */
   readonly about: (name: string) => string;
   readonly all: string;
-  /** Caption for a service's consistency mode, naming the `things` that it stores. Shown if services' modes differ. */
+  /**
+   * The heading for one service's consistency mode. It names the `things` that the service stores, and is shown only if
+   * the services are in different modes.
+   */
   readonly rule: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;

@@ -1,4 +1,7 @@
-/** All Hinglish nouns for changes are masculine, so one sentence form fits every kind of value. */
+/**
+ * The Hinglish words for each kind of stored value. Every noun for a change is grammatically masculine, so the same
+ * sentence forms work for all of them.
+ */
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
 import type { ValueNouns, ValueKind } from './record.ts';

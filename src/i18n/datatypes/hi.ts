@@ -1,9 +1,15 @@
-/** All Hindi nouns for changes are masculine, so one sentence form fits every kind of value. */
+/**
+ * Hindi nouns for each kind of stored value. Every noun for a change (such as a payment) is masculine, so one sentence
+ * template agrees grammatically with all of them.
+ */
 import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
 export interface ValueNounsHi extends ValueNouns {
-  /** Names a change, e.g. "₹400 का पेमेंट" or "4 मिनट का अनाउंसमेंट". `tried` names a failed attempt. */
+  /**
+   * `deed` gives the Hindi name of a write, such as "₹400 का पेमेंट" (a payment of ₹400). `tried` gives the name of a
+   * write that was attempted but failed.
+   */
   readonly deed: Says;
   readonly tried: Says;
   readonly nouns: ByChange<string> & { readonly check: string };
@@ -14,15 +20,21 @@ export interface ValueNounsHi extends ValueNouns {
   /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
   readonly left: (n: number) => string;
   readonly began: (n: number) => string;
-  /** `state` is the noun for what a read returns, e.g. "बैलेंस"; `looked` names the read itself. */
+  /**
+   * `state` is the Hindi noun for the value that a read returns, such as "बैलेंस" (balance). `looked` is the Hindi name
+   * for the read operation itself.
+   */
   readonly state: string;
   readonly looked: string;
   /** The text on a client's phone screen after a successful change. */
   readonly done: string;
-  /** Collective noun for the background clients, for use before का and को. */
+  /**
+   * Hindi collective noun for the background clients, in the form that fits before the postpositions का ("of") and को
+   * ("to").
+   */
   readonly people: string;
   readonly lost: (n: number, amount: number) => string;
-  /** The action's noun, for use before कीजिए and करके. */
+  /** Hindi noun for the user's action, in the form that fits before कीजिए ("please do") and करके ("having done"). */
   readonly act: string;
 }
 type Says = (f: keyof ByChange<unknown>, n: number) => string;

@@ -4,8 +4,8 @@ const word = ({ source, flags }: RegExp): RegExp =>
   new RegExp(`(?<![\\w-])(?:${source})(?![\\w-])`, `g${flags}`);
 
 /**
- * Patterns by glossary term. An everyday word matches only within a technical phrase, or in Hindi text, where Latin
- * script marks it as a term.
+ * The pattern that finds each glossary term in text. A term that is also an everyday English word matches only inside a
+ * technical phrase, or in Hindi text, where its Latin script shows that it is a term.
  */
 const SPELLINGS = {
   cap: /CAP(?: theorem)?(?! Local)/,

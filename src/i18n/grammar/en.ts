@@ -20,7 +20,10 @@ export interface QuorumShare {
   readonly where: Where;
 }
 
-/** Appends the region to a replica count. With `each`, the count is per region rather than a total. */
+/**
+ * Adds to a replica count a phrase that says where the replicas must be, e.g. "2 in its own region". If `each` is
+ * given, `copies` is a count per region instead of a total.
+ */
 export function ofCopies(copies: string, where: Where, each?: 'each'): string {
   if (where === 'anywhere') return copies;
   if (where === 'own-region') return `${copies} in its own region`;

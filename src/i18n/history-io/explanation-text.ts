@@ -17,9 +17,15 @@ interface Because {
   readonly from: number;
   readonly to: number;
   readonly why: keyof RecordMessages['explanation']['because'];
-  /** For `overwrite`: the operation that had to see `from` but still read what `to` wrote. */
+  /**
+   * Set if the reason is `overwrite`: an operation that came after the write `from` but read the value written by `to`.
+   * That shows that `to` overwrote `from`.
+   */
   readonly reader?: number;
-  /** For `overwrite` without `reader`: the writer of the value that `from` saw and `to` replaced. */
+  /**
+   * Set when `why` is `overwrite` and `reader` is absent. Operation `from` read a value that `to` then replaced; this
+   * is the operation that wrote that value.
+   */
   readonly replaced?: number;
 }
 
@@ -35,7 +41,7 @@ export interface ExplanationLike {
   /** Index of the offending operation; `fine` lists the results that would have been valid. */
   readonly blame: number;
   readonly fine: readonly unknown[];
-  /** The element or sum that `flaw` refers to. */
+  /** The value that the anomaly `flaw` is about, such as a list element or a total. */
   readonly value?: unknown;
 }
 

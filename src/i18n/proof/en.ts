@@ -131,7 +131,7 @@ const written = (it: ValueNounsEn) => ({
   parts: { misled: 'fits nowhere', origin: 'not at fault' },
   roles: { clash: 'Clashes with the other', origin: 'Not at fault: it only stands before them' },
   since: (p: { at: number }) => `certain from here, ${exactMoment(p.at)}`,
-  /** Labels for the diagram of an imported history. */
+  /** In the diagram of an imported history, labels the event from which a violation is certain. */
   sinceEvent: (p: { event: string }) => `certain since event ${p.event}`,
   process: (p: { id: string }) => `Process ${p.id}`,
   session: (p: { id: string }) => `Session ${p.id}`,
@@ -194,7 +194,7 @@ const written = (it: ValueNounsEn) => ({
       `The replica in ${p.place} had a full queue, dropped the message about ${it.whose(p)}, and answered ${p.reader} without it.`,
     'lost-hint': (p: MissedWriteParams & { place: string }) =>
       `${p.place} had been unreachable for so long that no hint about ${it.whose(p)} was kept for it, so ${p.reader} was answered without it.`,
-    /** Appended to the cause if the operation that missed a write was itself an acknowledged write. */
+    /** A sentence added to the explanation of a violation if an acknowledged write missed another write. */
     splitBrain:
       'This is split brain: each side of the partition accepted a write without knowing of the other’s.',
     rollback:

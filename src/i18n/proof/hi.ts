@@ -5,7 +5,10 @@ import { valueNouns, money } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-/** Names an operation: "आशा का पेमेंट", or "आशा के पेमेंट" before के, को and ने. */
+/**
+ * Names an operation in Hindi, as in "Asha's payment". `of` is the possessive particle: normally का, but के if the
+ * phrase is followed by a postposition (के, को or ने).
+ */
 function named({ who, f, amount, at }: OperationLabel, of: 'का' | 'के', it: ValueNounsHi): string {
   const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
   return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} पर)`}`;

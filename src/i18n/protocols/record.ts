@@ -5,7 +5,7 @@ export interface ModeLabels {
   readonly name: string;
   /** Technical name, such as "CP". */
   readonly term: string;
-  /** The system that implements the mode. */
+  /** The display name of the protocol or real system that implements the mode, such as "Raft". */
   readonly system: string;
   /** The mode's label in the list of choices for a service. */
   readonly choice: string;

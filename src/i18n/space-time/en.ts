@@ -11,7 +11,10 @@ interface About extends Ends {
   /** The operation's name, e.g. "Asha's payment of ₹400". */
   readonly what: string;
 }
-/** A version's value, and the operation that wrote it. */
+/**
+ * Text parameters for a message that carries a version: `value` is its value, and `version` names the operation that
+ * wrote it.
+ */
 interface Version extends Ends {
   readonly value: number | null;
   readonly version: string;
@@ -45,7 +48,10 @@ const written = (it: ValueNounsEn) => ({
   cut: 'partition',
   /** `a` and `b` name the two conflicting operations, e.g. "Asha's payment of ₹400". */
   clash: (p: { a: string; b: string }) => `${p.a} and ${p.b} cannot both be right.`,
-  /** Says that a replica had not received the first of the two conflicting operations. */
+  /**
+   * The diagram shows two conflicting operations. This sentence says that the replica at `place` had not yet received
+   * the first of them.
+   */
   unheard: (p: At) => `${p.place} had not heard of the first.`,
   neverArrived: 'never arrived',
   neverSent: 'never sent',

@@ -129,7 +129,10 @@ const written = (it: ValueNounsEn) => ({
     end: 'End comparison',
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
-    /** Map label for a replica whose value differs in the other branch. */
+    /**
+     * When two timeline branches are compared, this map label gives a replica's value in the other branch ("there"), if
+     * that value differs.
+     */
     copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
     copyNone: 'there nothing',
   },

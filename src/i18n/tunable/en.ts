@@ -2,7 +2,10 @@ import { count, duration, plural } from '../format.ts';
 import { inWords, ofCopies } from '../grammar/en.ts';
 import type { Can, Where } from '../grammar/en.ts';
 
-/** How many replicas the quorums share: all of them, an exact number, or a minimum number. */
+/**
+ * How the UI words the overlap of the read and write quorums: "every replica" (`every`), an exact number (`just`), or
+ * "at least" a number (`atLeast`).
+ */
 export type Extent = 'every' | 'just' | 'atLeast';
 
 export const en = {

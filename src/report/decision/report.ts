@@ -135,7 +135,8 @@ export function decisionReport(
     language: extras.language,
     title: says.title,
     subtitle: subtitleOf(text, decision),
-    // No fixed page break, because the table's length depends on the number of data centres.
+    // Put both sections in one `pages` entry, with no forced page break between them, because the table's length
+    // depends on the number of data centres.
     pages: [[el('div.dense', first, second)]],
     footer: says.footer,
   };

@@ -81,7 +81,10 @@ export function toneOf({ availability }: CellSummary): 'good' | 'fair' | 'bad' {
 const writeP99Text = (text: DecideMessages, { decision }: GridPlan, ms: number | null): string =>
   ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms);
 
-/** Text for a result cell: availability, lost writes, and p99 latency or, if some city is not served, how many are. */
+/**
+ * The three texts of a result cell: availability, p99 write latency and lost writes. If some city is not served, the
+ * second text gives the number of cities served instead of the latency.
+ */
 export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
   const shares = cell.sites.flatMap(({ availability }) => availability ?? []);
   const served = { n: shares.filter((share) => share >= SERVED).length, of: shares.length };
@@ -177,7 +180,10 @@ export function gridNotes(
     .join(' ');
 }
 
-/** Footnotes: the assumed hours per year of each failure, and any requests unanswered even without a fault. */
+/**
+ * Builds the report's footnotes. They list how many hours per year each kind of failure is assumed to last, and note
+ * any requests that went unanswered even with no fault injected.
+ */
 export function stepNotes(
   text: DecideMessages,
   { plan, cells, recommendation }: MeasuredGrid,

@@ -146,7 +146,10 @@ export interface IncidentFacts {
   readonly targets: Targets;
   /** The run's share link; null if the run is too large for one. */
   readonly link: string | null;
-  /** Advice from rerunning with other settings, or null. `before` is the result with the original settings. */
+  /**
+   * Suggested setting changes, found by rerunning the incident with other settings (`reruns` times). `before` is the
+   * incident under the original settings. Null if there is no advice.
+   */
   readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
 }
 

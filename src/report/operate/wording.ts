@@ -60,7 +60,10 @@ export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): stri
     : monitor.suspects({ by, of: namesOf(w, 'place', of) });
 }
 
-/** Sentences listing the broken guarantees, and the violated invariants that were never guaranteed. */
+/**
+ * Returns up to two sentences for an incident report. One lists the guarantees that were broken. The other lists
+ * invariants that were violated, but that the system never promised.
+ */
 export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
   const { report, guarantees, and } = w.says;
   const others = breached.map(({ name }) => name).filter((name) => !broken.includes(name));
@@ -99,7 +102,8 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // Omit a violated invariant if inconsistent replies already report the same harm and no guarantee was broken.
+  // `isNamed` says whether the text names the violated guarantee or invariant. A broken guarantee is always named. A
+  // violated invariant is not if there are inconsistent replies, whose count reports the same harm.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,

@@ -90,8 +90,8 @@ export class Autosave {
   }
 
   /**
-   * Saves a run too large for a link as text, or clears that text. Overwrites another tab's only if this run changed
-   * (`moved`).
+   * Stores the run as text if it is too large for a link, and otherwise clears the stored text. Text that another
+   * browser tab stored is overwritten only if this tab's run has changed (`moved`).
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;

@@ -1,6 +1,6 @@
 /**
- * State of a browser history entry. Overlays share their page's `visit` number. Pages that show the same run share
- * `run`, so navigating between them does not reload it.
+ * The state stored in a browser history entry. An overlay's entry has the same `visit` number as the page under it.
+ * Entries that show the same simulation run have the same `run` number, so moving between them does not reload it.
  */
 interface Entry {
   readonly visit?: number;
@@ -46,13 +46,16 @@ export function pushRunEntry(address?: string, opening = false): void {
   push(address, {});
 }
 
-/** Pushes an entry for another page of the same run. */
+/** Adds a browser history entry for navigating to another page of the app while the same simulation run stays loaded. */
 export function visitPage(address: string): void {
   const { run } = entry();
   push(address, run === undefined ? {} : { run });
 }
 
-/** Replaces the current entry's URL with a run's link, and clears its guided intro flag. */
+/**
+ * Replaces the URL of the current browser history entry with a run's link, and marks the entry as no longer showing the
+ * guided intro.
+ */
 export function replaceEntryUrl(address: string): void {
   history.replaceState({ ...entry(), opening: false }, '', address);
 }

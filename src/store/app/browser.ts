@@ -56,7 +56,8 @@ export function createBrowserApp(): App {
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {
     if (workshop.now()) then();
-    // Call `then` even if the download fails; the error is reported when the link is opened.
+    // Call `then` even if loading the lazy `workshop` module fails. That failure is reported later, when the share link
+    // is opened.
     else void workshop.load().then(then, then);
   });
   document.addEventListener('visibilitychange', () => {

@@ -131,7 +131,8 @@ class Application implements App {
     const nothingSaved = !this.openingSeen || this.autosave.saved.fragment === null;
     if (fragment === '' && nothingSaved) this.begin(null, '');
     else {
-      // The run is not known yet, so hide the metrics.
+      // The run to show comes from a link or from storage, and the code that decodes it is still loading. Hide the
+      // metrics until then.
       this.patch({ replaying: 'blank' });
       this.features.with(
         (features) => this.begin(features, fragment),
@@ -142,7 +143,8 @@ class Application implements App {
   };
 
   private begin(features: LazyFeatures | null, fragment: string): void {
-    // On a slow connection, the user may already have chosen a run while this code was downloading.
+    // Do nothing if a run has already begun. On a slow connection, the user can start one while the lazy-loaded
+    // features are still downloading.
     if (this.begun) return;
     const { panel = null, playground, embedded, languages = [] } = this.ports;
     if (features && fragment !== '' && this.openSent(features, fragment)) {
@@ -207,7 +209,8 @@ class Application implements App {
 
   readonly save = (): void => {
     this.sinceSaveMs = 0;
-    // If paused and the trace hash for the link is not known yet, save again once it is.
+    // The saved link includes the run's trace hash, which is not known until the worker has caught up. If playback is
+    // paused before then, note that another save is needed.
     this.unsaved = !this.state.playing && !this.session.settled;
     const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
     this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
@@ -278,7 +281,10 @@ class Application implements App {
     this.freePlay(scenario, carried);
   };
 
-  /** Reverts to the OS's motion preference after the guided intro was played step by step. */
+  /**
+   * Playing the guided intro step by step forces `reducedMotion` on. This restores it to the operating system's
+   * preference.
+   */
   private restoreMotion(): void {
     this.patch({ reducedMotion: this.reducedMotion });
   }
@@ -334,14 +340,16 @@ class Application implements App {
         typeof scenario === 'string'
           ? this.openScenario(scenario)
           : this.openScenario(scenario.name, { scenario, settings: [] }),
-      // Wait for the link encoder to load, so that the outgoing run gets a URL in the browser history.
+      // Wait for the lazy-loaded `features`. They include the URL encoder, which is needed to save the current run in
+      // the browser history before it is replaced.
       openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
       afterActions: (then) => this.replays.later(then),
       beginEntry: () => this.autosave.turn(),
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // If the user is viewing an earlier time, the guided intro must first return to where it left off.
+        // If the user presses Play in the guided intro while viewing an earlier time, `leaveMoment` returns to the time
+        // at which the intro stopped.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },
@@ -357,7 +365,7 @@ class Application implements App {
       proceed: () => this.proceed(),
       skipOpening: () => this.freePlay(),
       startOpening: () => this.startOpening(this.reducedMotion),
-      // Replays the guided intro step by step, by turning on reduced motion.
+      // Restarts the guided intro with reduced motion turned on, which makes it advance one step at a time.
       learnOpening: () => this.startOpening(true),
       anotherSeed: () => this.replays.anotherSeed(),
       openPanel: (panel, operations) => {

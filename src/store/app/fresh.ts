@@ -18,7 +18,8 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
 }
 
 /**
- * A new run of a built-in scenario and its start time. `blank` hides the prerendered map if it shows another scenario.
+ * Returns a new run of a built-in scenario, and the time at which its playback starts. `blank` is true if the
+ * prerendered map must be hidden because it shows a different scenario.
  */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;

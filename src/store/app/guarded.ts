@@ -1,4 +1,7 @@
-/** Enforces locked links, whose recipients can play and compare the run but not change it. */
+/**
+ * Enforces read-only share links. Someone who opens such a link can play the run and compare modes, but cannot change
+ * the run.
+ */
 import type { Actions } from '../state/state.ts';
 
 export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([

@@ -1,4 +1,7 @@
-/** Pauses playback when the user is idle, so that background traffic does not drain the battery or use up the run. */
+/**
+ * Pauses playback when the user is idle. Otherwise simulating background traffic would drain the battery, and the run
+ * could reach its end unwatched.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from '../state/state.ts';
 import { CHANGING } from './guarded.ts';

@@ -74,7 +74,7 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // After a repair made at an earlier time, resume playback so that the replicas can reconnect.
+    // If the user healed a link while viewing an earlier time, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -172,13 +172,16 @@ export class InterventionController {
     return { intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
   }
 
-  /** Notice parameter: 1 if a storm (temporary delay and loss) is active, since a repair does not end it. */
+  /**
+   * Returns a parameter for the notice shown after a repair: `storm` is 1 if a storm (temporary delay and loss) is
+   * active. The notice mentions it because a repair does not end a storm.
+   */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };
   }
 
   readonly undo = (): void => {
-    // Ignore undo behind the guided intro's closing screen, except in presenter view.
+    // Ignore Undo while the guided intro's closing screen is showing, except in presenter view (`led`).
     if (this.state.openingStep === 'end' && !this.state.led) return;
     const { director, session, replays } = this.parts;
     if (director.playing) director.event({ kind: 'undo' });

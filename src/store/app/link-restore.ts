@@ -1,4 +1,7 @@
-/** Tracks an opened link until its run is simulated up to the link's playhead, then shows any notice. */
+/**
+ * After the user opens a shared link, waits until its run has been simulated up to the time saved in the link. Then
+ * shows any notice about the link.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import type { LinkContent } from '../../share/link.ts';
@@ -66,13 +69,15 @@ export class LinkRestore {
    */
   check(): void {
     const { store, session, pending } = this;
-    // Report skipped requests only after loading; until then the worker's summary is of the previous run.
+    // A notice tells the user if scripted requests were skipped. Check for them only when the worker is idle, because
+    // while it loads a run its summary still describes the previous one.
     if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;
     this.pending = null;
     const state = store.getState();
-    // Compare with the sender's run only if the user has not seeked or changed the run meanwhile.
+    // Check that the replay matches what the link's sender saw, but only if the user has not moved the playhead or
+    // changed the run since opening the link.
     const sent = state.run === run && session.playhead === link.playhead;
     const notice = sent && this.features()?.replayNotice(link, state);
     if (notice) session.say(notice);

@@ -5,7 +5,10 @@ import { playgroundOf } from '../state/destinations.ts';
 import type { Playground } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 
-/** Settings kept when the user switches playground map. N, R and W are not, as replica counts differ. */
+/**
+ * Returns the parts of a run that are kept when the user switches to the playground's other map. The quorum settings N,
+ * R and W are not kept, because the maps have different numbers of replicas.
+ */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
   settings: state.run.settings.filter(({ path }) => /^crowd\.(?:size|balance)$/.test(path)),
@@ -24,7 +27,8 @@ export function playgroundOpener(
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));
-    // Keep a panel that the user opened in the meantime.
+    // Close the panel that was open when the playground was requested. If the user has opened another panel since then,
+    // keep that one open.
     actions.openPanel(state.panel === panelAtPress ? null : state.panel);
     if (state.comparedRuns.length > 0) actions.compare([]);
   };

@@ -18,14 +18,14 @@ export interface AppPorts {
   readonly address: {
     readonly read: () => string;
     readonly write: (fragment: string) => void;
-    /** Starts a new history entry, so that Back returns to the current run. */
+    /** Starts a new entry in the browser's history, so that the Back button returns to the current run. */
     readonly turn?: () => void;
   };
   readonly reducedMotion: boolean;
   readonly languages?: readonly string[];
   /** True after a reload, when the URL holds the user's own run rather than a shared link. */
   readonly reloaded?: boolean;
-  /** True if embedded in another page. Embedded pages start in free play. */
+  /** True if the app is embedded in another page. It then skips the guided intro. */
   readonly embedded: boolean;
   /** The panel that the URL asks to open. The guided intro is then skipped. */
   readonly panel?: State['panel'];

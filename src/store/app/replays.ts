@@ -30,7 +30,10 @@ const MOST_CHANGES = 200;
 
 export class Replays {
   private readonly ports: ReplayPorts;
-  /** Changes queued while an intervention was in flight, in order. */
+  /**
+   * Changes to the run, such as a new mode or seed, that wait until the worker has applied a pending intervention.
+   * Oldest first.
+   */
   private waiting: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
   private runs = 0;
@@ -107,7 +110,8 @@ export class Replays {
   private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
     const { store, session } = this.ports;
     const { reducedMotion, scenario, slice } = this.state;
-    // Animate the rewind only if there is no background traffic, whose charts would show the change anyway.
+    // The rewind animation shows the user that the run is being replayed. Skip it if there is background traffic,
+    // because the charts then show the change anyway.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
     const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_MS;
     const { playhead, frontier } = this.version();
@@ -116,7 +120,8 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // Save now if the new run is still loading. A prefetched run is saved later, so as not to delay its first paint.
+    // If the new run is still loading, save now. Otherwise it was simulated in advance and is about to be painted, so
+    // it is saved later to avoid delaying that paint.
     if (this.busy) this.ports.save();
   }
 
@@ -147,7 +152,10 @@ export class Replays {
     return { run, parked, playhead, frontier, undone: checkpoint?.undone ?? [] };
   }
 
-  /** Changes settings. Waits for a pending intervention, but interrupts a replay, so rapid changes stay responsive. */
+  /**
+   * Applies changed settings to the run. If an intervention is awaiting the worker's reply, this waits for it. A replay
+   * in progress is interrupted instead, so that rapid changes stay responsive.
+   */
   tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;
     if (director.playing) return;
@@ -163,8 +171,8 @@ export class Replays {
   }
 
   /**
-   * Undoes the last change of mode, settings, seed or run. Calls `otherwise` if there is none or an intervention
-   * followed it.
+   * Undoes the last change of mode, settings, seed or run. If there is no such change, or the user has made an
+   * intervention since, it calls `otherwise` instead.
    */
   undo(otherwise: () => void): void {
     if (this.state.changes.done.length === 0) otherwise();
@@ -191,7 +199,8 @@ export class Replays {
 
   private go({ to, changes, change }: UndoStep): void {
     const { store, session, save } = this.ports;
-    // Reset the link-specific state when switching to a different run.
+    // When switching to a different run, clear what a share link or lesson had set for the old one, such as its title
+    // and read-only flag.
     const own = change.kind === 'run' ? UNSHARED_RUN_STATE : {};
     store.setState({ parked: to.parked, changes, notice: null, ...own });
     session.load(to.run, to.playhead, { keep: true, frontier: to.frontier, undone: to.undone });

@@ -4,7 +4,10 @@ import type { State } from '../state/state.ts';
 
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
-  /** Number of skipped requests reported so far. Null if the run did not come from a file or link. */
+  /**
+   * The number of skipped requests that the user has been told about so far. Null if the run did not come from a file
+   * or link, in which case none are reported.
+   */
   private reported: number | null = null;
 
   constructor(store: StoreApi<State>) {

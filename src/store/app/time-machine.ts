@@ -45,15 +45,15 @@ export class TimeMachine {
   /** Id of the latest request to step to another event, used to ignore replies to cancelled ones. */
   private asked = 0;
   /**
-   * The request for the timeline's event counts. `marked` is the time they cover so far; Infinity while awaiting a
-   * reply.
+   * The current request for the event counts drawn on the timeline. The next field, `marked`, is the time up to which
+   * they have been counted, or Infinity while the worker's reply is pending.
    */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
   private readonly wanted = new WantedReadings();
   /** The most recently shifted intervention, at its new time, and the run that resulted. */
   private shifted: { readonly act: Intervention; readonly run: Run } | null = null;
-  /** The playhead of the latest comparison request. */
+  /** The playback position at which the run was last compared with another branch, or -1 if it has not been. */
   private comparedAt: Micros = -1;
 
   constructor(parts: Parts) {
@@ -70,7 +70,8 @@ export class TimeMachine {
       if (leaves) this.cancelSteps();
       if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
       if (now.timelineResults?.beside == null) return;
-      // End the branch comparison on leaving the timeline panel, except for the share panel, which returns to it.
+      // Stop comparing branches when the user leaves the timeline panel. Opening the share panel does not count as
+      // leaving, because it returns to the timeline panel when closed.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
       else this.go({ kind: 'compare', branch: null });
@@ -131,7 +132,10 @@ export class TimeMachine {
     return this.state.branches.find((branch) => branch.id === id);
   }
 
-  /** Drops the previous run's results. With `isSameSystem` (same case study), metrics stay on screen until remeasured. */
+  /**
+   * Discards the timeline results of the previous run. If the new run belongs to the same case study (`isSameSystem`),
+   * the old metric values stay on screen until they are measured again.
+   */
   private forget(isSameSystem: boolean): void {
     this.cancelSteps();
     this.comparedAt = -1;
@@ -170,7 +174,8 @@ export class TimeMachine {
    */
   private mark({ frontier, playing, speed }: State): void {
     const pause = playing && this.marked >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
-    // Skip while a run is loading, so that repeated requests do not delay its first frame.
+    // `session.leaving` is set while a new run is loading. Do not ask the worker for the timeline's activity counts
+    // then, because the requests would delay that run's first frame.
     if (!this.marking || frontier <= this.marked + pause || this.parts.session.leaving) return;
     this.marked = Infinity;
     this.parts.session.client.study(this.marking);
@@ -201,7 +206,8 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // A pending intervention applies at the displayed time, so cancel requests to jump to another event.
+    // The user has just made an intervention, which must apply at the displayed time. So cancel any pending jumps to
+    // the next or previous event.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);
@@ -256,10 +262,14 @@ export class TimeMachine {
     });
   }
 
-  /** Moves an intervention in time by `by`, creating a branch. Repeated moves of it reuse that branch. */
+  /**
+   * Moves an intervention later in time by `by` (earlier if negative), which creates a new branch. Moving the same
+   * intervention again reuses that branch.
+   */
   private shift(intervention: Intervention, by: Micros): void {
     const { run, parked } = this.state;
-    // The intervention may be gone, because adding an earlier one discards all later ones.
+    // Do nothing if the intervention is no longer in the run. That happens when the user adds one at an earlier time,
+    // which discards all later ones.
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
     const { replays, session, store } = this.parts;
     const moved = { ...intervention, at: Math.max(1, intervention.at + by) };
@@ -267,7 +277,8 @@ export class TimeMachine {
       this.shifted &&
       isSameRunPart(this.shifted.act, intervention) &&
       divergenceTime(this.shifted.run, run) === Infinity;
-    // Show the result at the furthest point played.
+    // Show the changed run at the furthest time that the user has played to, so that the effect of moving the
+    // intervention is visible.
     const playhead = this.state.frontier;
     const interventions = run.interventions
       .map((other) => (isSameRunPart(other, intervention) ? moved : other))

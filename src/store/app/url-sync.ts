@@ -16,7 +16,8 @@ function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
   const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
-  // Keep the page parameter's value, such as the glossary entry.
+  // If the URL already has the query parameter for `page`, keep it with its value, as in `glossary=quorum`. Otherwise
+  // add just the parameter's name.
   const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
@@ -34,13 +35,17 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     turn: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
-      // Add no entry for a run too large for a link, which could not be restored.
+      // Outside the guided intro, an empty URL fragment means that the run is too large for a link. Add no browser
+      // history entry then, because Back could not restore the run.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },
   };
 }
 
-/** Syncs pages and runs with browser history. `ready` runs its callback once links can be opened. */
+/**
+ * Keeps the open full-page panel and the current run in sync with the browser's history. `ready` must call its callback
+ * once the app is able to open share links.
+ */
 export function followHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
   let restoring = false;
@@ -61,10 +66,12 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
     // Show the shared-link banner only for a followed link, not when navigating back to the user's own run.
     if (!isFollowed) actions.playSent(false);
   };
-  // popstate fires immediately, even for a followed link, so the new URL is read before autosave can overwrite it.
+  // Listen to `popstate`, which fires immediately, also when the user follows a link. That way the new URL is read
+  // before autosave can overwrite it with the current run's link.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
-    // The entry's URL has an outdated playhead, so rewrite it.
+    // Back or Forward changed nothing in the app, but the URL of this history entry holds an outdated playback
+    // position. Saving rewrites the URL.
     if (changed === 'nothing') app.save();
     else if (changed === 'page') restore(app.save, page);
     else if (changed === 'opening') restore(actions.startOpening, page);

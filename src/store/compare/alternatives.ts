@@ -11,7 +11,10 @@ export interface Alternative {
   readonly run: Run;
 }
 
-/** The current run, plus the other state that affects the result of a mode change. */
+/**
+ * Everything needed to work out which run a change of mode would produce: the current run, plus the displayed service
+ * and any mid-run mode switch.
+ */
 export interface AlternativesOrigin extends Switched {
   /** The service and key that the user chose to display, or null for the scenario's default. */
   readonly shown: Scenario['shown'] | null;
@@ -19,7 +22,10 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
-/** The displayed service. Null if the run is invalid or its timeline changes that service's mode or leader. */
+/**
+ * The service that the page displays for `run`. Null if the run is invalid, or if the scenario schedules a mode switch
+ * or a leadership transfer for that service.
+ */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
@@ -34,7 +40,10 @@ function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
 /** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */
 export class Alternatives {
   private origin: AlternativesOrigin;
-  /** The other modes, with the one charted on the dashboard first. Empty if the mode cannot be switched. */
+  /**
+   * The modes other than the run's own. The first is the one that the dashboard charts for comparison. Empty if the
+   * run's mode cannot be changed.
+   */
   private readonly modes: readonly Mode[];
   private readonly known = new Map<number, Alternative | null>();
 
@@ -42,7 +51,8 @@ export class Alternatives {
     this.origin = origin;
     const service = serviceOf(origin.run, origin.shown);
     const now = origin.switchedTo ?? service?.settings.mode;
-    // Offer no other modes if Raft ships its log in batches: they replicate at once, so the comparison would be unfair.
+    // If the Raft leader ships its log only at intervals (`shipEvery`), offer no other modes for comparison. The other
+    // modes replicate immediately, so the comparison would be unfair.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
     this.modes =
       service && !service.isFlow && !service.hasFrontServices && !isBatched
@@ -50,7 +60,10 @@ export class Alternatives {
         : [];
   }
 
-  /** Alternatives for `origin`. Updates and reuses this instance if only the interventions differ. */
+  /**
+   * Returns the versions of `origin`'s run in the other modes. If `origin` differs from the previous one only in its
+   * interventions, this instance is updated and returned instead of a new one.
+   */
   of(origin: AlternativesOrigin): Alternatives {
     const { run, parked, shown, switchedTo } = this.origin;
     if (origin.parked !== parked || origin.shown !== shown || origin.switchedTo !== switchedTo)
@@ -64,7 +77,10 @@ export class Alternatives {
     return this;
   }
 
-  /** The run in the `rank`-th other mode, or null if that is invalid. Rank 0 is AP under CP, and otherwise CP. */
+  /**
+   * Returns the current run converted to one of the other modes, chosen by its index `rank`, or null if that run is
+   * invalid. Index 0 is AP if the current mode is CP, and CP otherwise.
+   */
   at(rank: number): Alternative | null {
     if (!this.known.has(rank)) this.known.set(rank, this.under(this.modes[rank]));
     return this.known.get(rank) ?? null;

@@ -18,7 +18,10 @@ function switchedModeAt(run: Run, scenario: Scenario, playhead: Micros): State['
   return last?.kind === 'switch' && last.mode !== settings.mode ? last.mode : null;
 }
 
-/** `fallback` is the scenario to use if the run does not resolve. */
+/**
+ * Returns the state to display for `run` before it has been simulated. If the run's scenario is invalid, `fallback` is
+ * used instead.
+ */
 export function atRest(
   run: Run,
   fallback: Scenario,

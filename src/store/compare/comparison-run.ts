@@ -18,7 +18,9 @@ import { RunView } from '../run/run-view.ts';
 import { WantedReadings } from '../run/wanted-readings.ts';
 import type { Actions, State, Switched, TimelineResults } from '../state/state.ts';
 
-/** State fields that each run has separately; the rest mirror the main store. */
+/**
+ * The state fields for which each side-by-side run has its own value. All other fields are copied from the main store.
+ */
 const OWN = [
   'run',
   'scenario',
@@ -93,7 +95,8 @@ export class ComparisonRun implements App {
         this.shownAt = frame.time;
         this.seekMs = 0;
         this.view.frames.latest = frame;
-        // Publish the new run's state together with its first frame.
+        // When a new run has finished loading, publish the state that was held back for it, so that it appears together
+        // with the run's first frame.
         if (ended) this.publish(ended.held);
         this.view.frames.notify(frame);
         this.measure();
@@ -114,7 +117,8 @@ export class ComparisonRun implements App {
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
-      // Panel data arrives with simulation frames, so re-request the current frame for a newly opened panel.
+      // The worker sends the data for the event log and the inspector along with each frame. Tell it which panel is now
+      // open, and request the current frame again to get that data.
       this.view.client.attend({ feed: panel === 'feed', inside: panel === 'inspector' });
       this.view.settledAt = -1;
       this.store.setState({ feed: null, inside: null });
@@ -215,12 +219,16 @@ export class ComparisonRun implements App {
     if (study) this.view.client.study(study);
   }
 
-  /** Updates this run's store from its worker and the main store. Withholds a new run's results until its first frame. */
+  /**
+   * Updates this compared run's store with its worker's results and the main store's shared state. After a new run is
+   * loaded, its results are held back until its first frame arrives.
+   */
   publish(held: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // False while the playhead is still before `cameFrom`, the time from which the user jumped back.
+    // The user may have jumped back from the time `cameFrom`. `back` is true if they have not, or if playback has since
+    // returned to that time.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

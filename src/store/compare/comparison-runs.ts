@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tries on the compared runs an intervention that did nothing in the main run. If it affects any, all get it;
-   * otherwise calls `otherwise`. Returns false if not tried.
+   * Tests an intervention that had no effect in the main run on the side-by-side runs. If it affects one, it is applied
+   * to all runs; if not, `otherwise` is called. Returns false if no test was started.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

@@ -25,8 +25,8 @@ const WEIGHT = 0.1;
 /** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * Limits for one and for two background runs: minimum cores under `light` and `heavy` traffic, and maximum `operations`
- * (1 KB each).
+ * What a device needs to simulate one other mode in the background (first row) or two (second row). `light` and `heavy`
+ * are the minimum CPU cores at that traffic. `operations` is the longest history allowed, at 1 KB each.
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },
@@ -36,7 +36,10 @@ const NEEDS = [
 export class PowerBudget {
   private readonly device: Device;
   private battery: Battery | null = null;
-  /** Average frame time. Starts high, so that no background run begins before the battery status is known. */
+  /**
+   * The average time per animation frame. It starts at a value that counts as slow, so that no background simulation
+   * starts before the battery status is known.
+   */
   private frameMs = 2 * SLOW_FRAME_MS;
 
   constructor(device: Device) {
@@ -72,7 +75,8 @@ export class PowerBudget {
     try {
       this.battery = (await this.device.getBattery?.()) ?? null;
     } catch {
-      // getBattery is forbidden in cross-origin frames; the other signals still work.
+      // `getBattery` is forbidden in cross-origin frames. Ignore the error, as the power budget also works without the
+      // battery status.
     }
   }
 }

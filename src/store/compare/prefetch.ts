@@ -16,24 +16,33 @@ import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
-/** Runs that replay faster than this are not prefetched, unless the dashboard charts them. */
+/**
+ * A run is simulated in advance under other modes only if replaying it takes at least this long. The mode that the
+ * dashboard plots for comparison is always simulated.
+ */
 const WORTH_MS = 200;
 /** Approximate operations per batch sent to the main thread. Larger batches would delay a frame. */
 const PART_OPERATIONS = 2500;
 /** Animation frames reserved for painting after switching to a prefetched run: one to draw, one to rasterize. */
 const PAINT_FRAMES = 2;
-/** Delay before retrying a run whose code failed to download. */
+/** The delay before trying again to prefetch a run, after the code that it needs failed to download. */
 const RETRY_MS = 10_000;
 
 /** True if a single healthy run is on screen, outside the guided intro. Only then are other modes prefetched. */
 const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
   openingStep === null && comparedRuns.length === 0 && trouble === null;
 
-/** Do not chart the other mode during a lesson, where it would reveal the answer to a prediction question. */
+/**
+ * True if the dashboard also charts the run under another mode, for comparison. It never does during a lesson, where
+ * that would reveal the answer to a prediction question.
+ */
 const isDrawn = (state: State): boolean =>
   state.showOtherMode && state.lesson === null && isOneRun(state);
 
-/** True if the user is likely to switch mode. In an embedded app, that requires an earlier change to the run. */
+/**
+ * True if the user might change the consistency mode, so that prefetching other modes is worthwhile. In an app embedded
+ * in another page, this is assumed only once the user has changed the run.
+ */
 const mayChoose = (state: State): boolean =>
   state.lock === 'none' && (!state.embedded || state.changes.done.length > 0) && isOneRun(state);
 
@@ -60,13 +69,14 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.prefetched = (checkpoint) => this.swap(checkpoint);
-    // Publish on every store change, so `otherMode` is never stale and causes no extra render.
+    // Update `otherMode` (the chart data of the mode not selected) as part of every store change, so that it is never
+    // out of date and needs no render of its own.
     store.subscribe(() => this.publish());
   }
 
   /**
-   * Call once per animation frame. True if the frame is reserved for painting a prefetched run that was just
-   * selected.
+   * Call once per animation frame. Returns true for the first few frames after the user selects a prefetched mode;
+   * those frames are reserved for painting that mode's run.
    */
   paints(): boolean {
     return this.paintFrames-- > 0;
@@ -91,13 +101,17 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // While a new run loads, `slice` still describes the old one, so ignore its mode switch.
+    // While a new run is loading (`leaving`), the run summary `slice` still describes the old run. Ignore the mid-run
+    // mode switch that it reports.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
   }
 
-  /** Advances a background worker towards the playhead for each other mode that the device can afford. */
+  /**
+   * Simulates the run under the other modes in background workers, each catching up to the playhead. The device's power
+   * budget limits how many modes are simulated.
+   */
   private work(elapsedMs: number): void {
     const { session, budget } = this;
     const state = this.store.getState();
@@ -155,14 +169,17 @@ export class ModePrefetcher {
     if (otherMode?.metrics !== state.otherMode?.metrics) this.store.setState({ otherMode });
   }
 
-  /** The prefetched run whose worker should take over this checkpoint, or undefined if there is none. */
+  /**
+   * Other modes are simulated in advance by background workers. Returns the background run whose worker should load
+   * `checkpoint` and become the current one, or undefined if none should.
+   */
   private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // The new run was not prefetched. Load it in a background worker anyway, so that the current worker can keep the
-    // old run for the comparison chart.
+    // No background worker has simulated the new run. Give it to one anyway, if the old run (`left`) is what the
+    // dashboard will compare it with: the current worker can then keep the old run.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -170,8 +187,8 @@ export class ModePrefetcher {
   }
 
   /**
-   * Makes the worker that prefetched this checkpoint's run the on-screen one. Returns false if no worker is
-   * suitable.
+   * If a background worker has already simulated the run in `checkpoint`, makes that worker the one that drives the
+   * screen. Returns false if there is no such worker.
    */
   private swap(checkpoint: RunCheckpoint): boolean {
     const { view } = this.session;
@@ -180,7 +197,8 @@ export class ModePrefetcher {
     if (!host) return false;
     const { client } = host;
     const { watching, focus } = shown;
-    // A prefetched frame is usable only for the same key, and lacks the data for an open event log or inspector.
+    // The prefetched frame can be shown at once only if it is about the key being viewed, and neither the event log nor
+    // the inspector is open. It has no data for those two panels.
     const isComplete = !watching.feed && !watching.inside && focus === client.focus;
     const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);

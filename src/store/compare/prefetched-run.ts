@@ -10,7 +10,10 @@ import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
-/** Real time between catch-ups with a moving playhead: just over the 200 ms between a worker's summaries. */
+/**
+ * During playback, a background run catches up with the playback position this often, in real ms. It is just over the
+ * 200 ms that a worker leaves between run summaries.
+ */
 const FOLLOW_MS = 215;
 
 type Shown = Scenario['shown'] | null;
@@ -19,11 +22,17 @@ export class PrefetchedRun {
   client: EngineClient;
   /** `died`: the worker died and was restarted. Any other non-null value means the run failed. */
   trouble: 'died' | RunFailure | null = null;
-  /** The run being prefetched. Null before `follow`, and just after a swap with the on-screen worker. */
+  /**
+   * The run being prefetched. Null until `follow` is called, and again just after this object has exchanged its worker
+   * for the one that was on screen.
+   */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
   private picture: Partial<PrefetchedSnapshot> = {};
-  /** Time of the last frame, and whether the matching summary has arrived. */
+  /**
+   * The simulated time of the latest frame from the worker. `settled` is true once the run summary for that frame has
+   * arrived too.
+   */
   private reached = { time: 0, settled: false };
   private playhead: Micros = 0;
   /** True if the last frame requested was at the playhead. */
@@ -68,7 +77,10 @@ export class PrefetchedRun {
     return checkpoint !== null && isSameExceptInterventions(checkpoint.run, run);
   }
 
-  /** Switches to `run`, keeping the already simulated common prefix. Drops replies still in flight. */
+  /**
+   * Makes the background worker simulate `run` instead, reusing the part that it shares with the previous run. Pending
+   * replies about the previous run are discarded.
+   */
   follow(run: Run, shown: Shown): void {
     const { client } = this;
     if (run === this.target && shown === client.focus) return;
@@ -82,7 +94,10 @@ export class PrefetchedRun {
     else client.load(checkpoint);
   }
 
-  /** Call once per animation frame. Requests the playhead's frame, advancing by at most `stride`. */
+  /**
+   * Makes this background run follow the on-screen playback position (`playhead`). Call it once per animation frame.
+   * Each call advances the run by at most `stride` of simulated time.
+   */
   catchUp(playhead: Micros, stride: Micros, elapsedMs: number): void {
     const { reached } = this;
     const isMoving = playhead !== this.playhead;
@@ -94,7 +109,10 @@ export class PrefetchedRun {
     if (this.client.ask(time, true)) this.isNear = time === playhead;
   }
 
-  /** The latest summary if it is also valid for `run` (same interventions up to then), otherwise null. */
+  /**
+   * Returns this prefetched run's latest summary if it is valid for `run` too, that is, if both runs have the same
+   * setup and the same interventions up to the summary's time. Otherwise returns null.
+   */
   sliceOf(run: Run, shown: Shown): RunSummary | null {
     const { latest } = this;
     if (!latest || latest.shown !== shown) return null;
@@ -115,7 +133,10 @@ export class PrefetchedRun {
       : null;
   }
 
-  /** After a worker swap, takes over the previously on-screen worker and its last summary. */
+  /**
+   * Called when this prefetched run goes on screen. In exchange, this object takes over the worker (`client`) and the
+   * latest summary of the run that was on screen before.
+   */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
     client.listener = this.listener;

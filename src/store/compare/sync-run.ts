@@ -4,7 +4,10 @@ import type { Intervention, Run } from '../../engine/index.ts';
 
 type Settings = Run['settings'];
 
-/** True for settings that compared runs do not share. `serviceMicros` is shared because it models hardware. */
+/**
+ * True for a setting that each side-by-side run has its own value of: `asShipped` and the services' settings. The
+ * exception is `serviceMicros`, which all runs share because it models the hardware.
+ */
 const isPerRunSetting = (path: string): boolean =>
   /^(?:asShipped$|services\.[^.]+\.(?!serviceMicros$))/.test(path);
 
@@ -15,7 +18,8 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // Do not sync the strategy if the two runs use different ones, since that is what is being compared.
+  // If the side-by-side run uses another strategy (a named preset of settings) than the main run, do not copy the main
+  // run's strategy to it. That difference is what is being compared.
   const isCompared = (path: string): boolean =>
     path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(
@@ -41,7 +45,10 @@ const without = (
 ): readonly Intervention[] =>
   acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
 
-/** Applies the main run's change from `before` to `now` to `own`. A new intervention discards all later ones. */
+/**
+ * The main run's interventions have changed from `before` to `now`. Makes the same change to `own`, the interventions
+ * of a compared run. Adding an intervention discards all later ones.
+ */
 export function syncInterventions(
   own: readonly Intervention[],
   before: readonly Intervention[],

@@ -1,8 +1,14 @@
-/** An address has the form `bank:customer`. It is a key of both the bank and the payment switch, and names a payee. */
+/**
+ * Editor helpers for payment addresses. An address has the form `bank:customer` and identifies a payee. It is used as a
+ * key both in the bank's service and in the payment switch.
+ */
 import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts';
 import type { FlowTable } from '../../engine/internal.ts';
 
-/** All services that have `key`, if it is a `bank:customer` address or a payment forwards it; otherwise just `id`. */
+/**
+ * The services that share `key`. A `bank:customer` address, or a key that a payment passes from one service to another,
+ * is shared by every service that has it. Any other key belongs only to service `id`.
+ */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
   const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));
   const isPassedOn = keep
@@ -48,7 +54,7 @@ export function limitsNaming(
 
 type Call = FlowTable['calls'][string];
 
-/** Maps every service call in the draft's custom multi-step payments through the function `now`. */
+/** Returns the draft with every service call of its custom multi-step payments replaced by `now(call)`. */
 export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
   const each = <T>(all: Readonly<Record<string, T>>, change: (one: T) => T) =>
     Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));

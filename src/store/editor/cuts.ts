@@ -11,7 +11,10 @@ const same = (a: readonly string[], b: readonly string[]): boolean =>
 /** One side of a partition. The smallest side is the one considered cut off. */
 export interface CutSide {
   readonly hosts: readonly string[];
-  /** Index of the side's name in the cut's `groups`, or null if it is labelled by its sites. */
+  /**
+   * Index of the entry in the partition's `groups` list that names this side. Null if no entry does, in which case the
+   * side is labelled with the names of its sites.
+   */
   readonly group: number | null;
 }
 
@@ -59,8 +62,8 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
 const SHAPING = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
- * After a topology edit, carries each predefined partition's side names over to its new sides. Skips partitions that
- * are customized or no longer split the network.
+ * After the topology is edited, moves the side names of each predefined partition to the sides that it now creates.
+ * Skips a partition that no longer splits the network, or whose named groups were not its sides before.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (SHAPING.every((list) => before[list] === after[list])) return after;

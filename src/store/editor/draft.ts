@@ -38,7 +38,10 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** The case study's fields that lose items because those refer to something deleted from the draft. */
+/**
+ * Names the fields of the draft's case study that have lost items. An item is dropped when it refers to something that
+ * the user has deleted from the draft.
+ */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -123,14 +126,18 @@ export const smallDraft = (): Scenario => joinedDraft('my-system', 'mumbai', ['w
 export const citiesDraft = (): Scenario =>
   joinedDraft('three-cities', 'india', ['mumbai', 'delhi', 'bengaluru']);
 
-/** Client names for sites that have no client in the built-in scenario. */
+/** Names for the clients that a new draft adds at sites where the built-in scenario has none. */
 const PEOPLE = ['asha', 'ravi', 'meera'];
 
-/** A fully connected draft with a host and a user-driven client at each of these sites of a built-in scenario. */
+/**
+ * Builds an editor draft from the sites `places` of the built-in scenario `source`. Each site gets one host and one
+ * user-driven client, and every pair of sites is linked.
+ */
 function joinedDraft(name: string, source: string, places: readonly string[]): Scenario {
   const { clients, crowd, invariants, services } = structuredClone(builtIn(source)!);
   const { raft } = services['main']!;
-  // Drop the background clients' placement, which names the built-in scenario's hosts.
+  // Drop `at`, which says where the background clients are placed, because it names hosts of the built-in scenario
+  // rather than of this draft.
   const { at: _, ...emptyCrowd } = crowd!;
   const phone = (id: string, site: string) => ({
     id,

@@ -22,7 +22,10 @@ export interface Editing extends DraftRevision, Unfolded {
   readonly future: readonly DraftRevision[];
   /** The field being typed in or the site being dragged. Consecutive changes to it are one undo step. */
   readonly field: string | null;
-  /** Counts of the dependent items that the last removal also deleted. */
+  /**
+   * Removing an item in the editor also deletes the items that depend on it. This counts what the last removal deleted
+   * in that way.
+   */
   readonly took: RemovedCounts;
   /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
   readonly ran: Scenario | null;
@@ -30,9 +33,15 @@ export interface Editing extends DraftRevision, Unfolded {
 
 export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly store: StoreApi<Editing>;
-  /** `field` groups consecutive changes into one undo step; null makes a separate step. */
+  /**
+   * Applies `change` to the draft. Consecutive changes with the same `field` form one undo step; with null, the change
+   * is a step of its own.
+   */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
-  /** Removes the item at this path and records the dependent removals in `took`. */
+  /**
+   * Removes the item at the path `item` from the draft. The dependent items that are deleted along with it are counted
+   * in the editor's `took` field.
+   */
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly leave: () => void;
@@ -154,7 +163,10 @@ function createEditor(
 const editors = new WeakMap<App, Editor>();
 const alike = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** Returns the app's editor. An unedited draft is first replaced, undoably, by the current run. */
+/**
+ * Returns the app's scenario editor. If its draft has no edits since it was last run, the draft is first replaced by
+ * the current run's scenario. The user can undo that replacement.
+ */
 export function editorOf(app: App): Editor {
   const running = draftFromRun(app.store.getState().run) ?? smallDraft();
   const known = editors.get(app);

@@ -116,7 +116,10 @@ function referringToFibres(draft: Scenario, rename: Rename): Scenario {
   };
 }
 
-/** Renames or removes links, keeping `where` aligned with them. Returns [] if no link is left. */
+/**
+ * Renames or removes the links in `item.fibres`, and updates `where` (the cut's position along each link) to match.
+ * Returns the updated item in an array, or [] if no link is left.
+ */
 function onFibres<T extends { fibres: string[]; where?: number[] }>(item: T, rename: Rename): T[] {
   const left = item.fibres.flatMap((id, index) => {
     const fibre = rename(id);
@@ -186,7 +189,8 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   if (entry.kind === 'set') {
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
-    // Keep an entry with an invalid path, so that validation reports it.
+    // Leave the entry unchanged if its path names no host or link. That is so for the admission rate, and for an
+    // invalid path, which validation should still report.
     if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
   }
@@ -202,7 +206,8 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // In the entry's voter list, replace a deleted host with the entry's own host, so the list is never empty.
+      // `hosts` lists Raft voters. Replace any deleted host in it with the host that the intervention targets
+      // (`where`), so that the list never becomes empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

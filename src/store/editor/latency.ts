@@ -14,7 +14,10 @@ const USUAL = { least: 15_000, median: 16_000 };
 
 const delay = (micros: number): Micros => Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
 
-/** The exponential mean and Pareto scale (alpha 3) that give a median of 1. */
+/**
+ * Multiply a desired median by these factors to get a distribution's parameter: the mean of an exponential
+ * distribution, or the scale of a Pareto distribution with alpha = 3.
+ */
 const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };
 
 /** Converts a latency to another distribution with the same median. */

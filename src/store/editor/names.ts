@@ -69,7 +69,10 @@ export interface InvalidName {
   readonly text: string;
 }
 
-/** Why the name is invalid. Returns null if it has become valid or the entity was removed. */
+/**
+ * Rechecks a name that the editor rejected earlier, and returns what is still wrong with it. Null if the name is now
+ * valid, or if the entity to be renamed was removed.
+ */
 export function invalidNameProblem(
   draft: Scenario,
   { thing: entity, text }: InvalidName,
@@ -94,7 +97,10 @@ export interface DraftRevision {
   readonly strays: readonly InvalidName[];
 }
 
-/** After an edit, applies pending names that have become valid and drops those of removed entities. */
+/**
+ * `strays` are renames that the user typed but that were invalid at the time. After an edit, this applies those that
+ * are now valid, and discards those whose entity was removed.
+ */
 export function applyValidNames({ draft, strays }: DraftRevision): DraftRevision {
   let now = draft;
   const left = strays.filter((invalid) => {

@@ -198,7 +198,10 @@ function withKeyName(draft: Scenario, id: string, from: string, to: string): Sce
   };
 }
 
-/** Sets the service's keys. A renamed key keeps its data type; type entries that match no key are dropped. */
+/**
+ * Replaces the service's keys and their initial values. `keys` assigns data types by key prefix: a renamed key keeps
+ * its type, and a prefix that no longer matches any key is dropped.
+ */
 function withKinds(
   { keys, ...rest }: ServiceSettings,
   initial: ServiceSettings['initial'],
@@ -227,7 +230,10 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Renames a record's key in place. Order matters, because the UI shows the first service. */
+/**
+ * Returns a copy of the record with one key renamed but kept in the same position. The order matters, because the UI
+ * shows the first service.
+ */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),

@@ -8,7 +8,10 @@ export type Rename = (id: string) => string | null;
 
 type List = 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'services';
 
-/** Fields whose values are ids, with the list that those ids belong to. */
+/**
+ * Maps each scenario field that refers to something by id to the list where that id is defined. For example, a `site`
+ * field holds an id from the `sites` list.
+ */
 const NAMING: Readonly<Partial<Record<string, List>>> = {
   site: 'sites',
   a: 'sites',
@@ -57,7 +60,10 @@ export function mapStrategySettings(
   };
 }
 
-/** Renames an id or a list of ids. Returns null if all were removed. */
+/**
+ * Applies `rename` to a setting's value, which may be one id or a list of ids. Ids that it maps to null are removed.
+ * Returns null if that removes every id.
+ */
 function renamed(value: Setting['value'], rename: Rename): Setting['value'] | null {
   if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
   const left = value.flatMap((item) => (typeof item === 'string' ? rename(item) : item) ?? []);
@@ -83,8 +89,8 @@ export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
 
 /**
- * Rewrites wildcard settings (`clients.fan-*`) to match the same items once `from` is renamed to `to`, or removed. Call
- * before the rename.
+ * Call before renaming item `from` to `to`, or removing it (`to` is null). Rewrites wildcard settings such as
+ * `clients.fan-*` so that they still match the same items afterwards.
  */
 export function keepPrefixTargets(
   draft: Scenario,
@@ -104,8 +110,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The rename makes this item match the wildcard. Unless it already had this setting, expand the wildcard to exclude
-    // it.
+    // The item's new name matches the wildcard, but its old name did not. Unless the item already had this setting,
+    // replace the wildcard with one setting for each of the other matching items.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -131,8 +137,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * The key prefixes that setting `own` needs after the rename: `group` if keys still match it, and the new name if
-   * uncovered.
+   * `own` is a setting for the keys with prefix `group`. Returns the prefixes that it must apply to after a key is
+   * renamed: `group` if other keys still match it, and the key's new name if the key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -141,7 +147,8 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // Check whether the prefix that matches the key's new name already has this setting.
+    // Settings apply to keys by name prefix. Check whether the prefix that matches the key's new name (`joins`) already
+    // has this setting with the same value.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -164,7 +171,10 @@ export function renameKeyInStrategies(
   });
 }
 
-/** If the value at this path is a key, returns the service that the key belongs to. */
+/**
+ * If the setting at `path` names a data key (e.g. `clients.asha.key`), returns the id of the service that holds that
+ * key. Otherwise returns undefined.
+ */
 function serviceOfKeyAt(
   { clients, shown }: Scenario,
   path: string,
@@ -198,7 +208,8 @@ function indexAfterEdit(
   if (stays && isSame(item, after[at])) return at;
   const place = after.findIndex((other) => isSame(item, other));
   if (place >= 0) return place;
-  // Not found but the length is unchanged, so the item was edited in place.
+  // The item is no longer in the list. If the list's length is unchanged, assume that it was edited in place; otherwise
+  // it was removed.
   return stays ? at : null;
 }
 

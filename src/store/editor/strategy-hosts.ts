@@ -1,4 +1,7 @@
-/** Keeps strategies valid after a service loses hosts. A strategy may itself set hosts and move clients. */
+/**
+ * Keeps a scenario's strategies (named sets of settings) valid after hosts are removed from a service. Strategies can
+ * refer to hosts, since they may set a service's hosts or move clients.
+ */
 import type { Scenario, Setting } from '../../engine/index.ts';
 import { matchesId, renameInSetting, mapStrategySettings } from './strategies.ts';
 
@@ -16,7 +19,10 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
   return !now || (had === true && !has);
 }
 
-/** Moves each client that the strategy would leave outside its service to that service's first host. */
+/**
+ * Returns a strategy's settings (`all`) with a fix for each client whose host would not belong to the client's service:
+ * an added setting moves that client to the service's first host.
+ */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   let settings = [...all];
   for (const [index, client] of draft.clients.entries()) {
@@ -39,7 +45,8 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Leave a strategy's own `hosts` setting alone: it may name a host that the service otherwise lacks.
+    // Keep settings that are not about a service. Also keep a strategy's own list of `hosts` for a service, because it
+    // may add a host that the service does not otherwise have.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -30,7 +30,10 @@ const isListed = (list: string): list is Listed => LISTED.some((each) => each ==
 
 const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
 
-/** Expansion state is stored by index, so collapse the items whose index an edit has shifted. */
+/**
+ * Returns which of the editor's expanded items stay expanded when `draft` changes to `next`. Items are identified by
+ * list index, so those whose index has shifted are collapsed.
+ */
 export function stillUnfolded(
   unfolded: ReadonlySet<string>,
   draft: Scenario,
@@ -51,7 +54,10 @@ export function stillUnfolded(
 
 export interface Unfolding {
   readonly unfold: (path: string, open: boolean) => void;
-  /** Collapses all items but not sections. Used when the draft is replaced. */
+  /**
+   * Collapses every list item in the scenario editor, but leaves the sections that contain them open. Called when
+   * another scenario replaces the draft.
+   */
   readonly foldItems: () => void;
   /** Expands the section and item that contain a field, and focuses the field. */
   readonly goTo: (path: string) => void;

@@ -56,7 +56,7 @@ function holdAt(app: App, caught: BugSearchResult, story: string): void {
     if (!here || replaying !== null || playhead < caught.breach.at) return;
     stop();
     app.actions.play(false);
-    // Open the inspector, which shows the replica's incomplete log.
+    // If the bug left a replica without a committed log entry, open that replica in the inspector to show its log.
     if (caught.breach.evidence?.kind === 'lacks-committed')
       app.actions.inspect(caught.breach.evidence.host);
     app.store.setState({ notice: { key: 'told', parameters: { story } } });

@@ -39,7 +39,10 @@ const matrixOf = ({ sites, roundTripsMs }: DecisionFile): RoundTrip[][] =>
     sites.map((__, j) => (roundTripsMs ? (roundTripsMs[i]?.[j] ?? null) : 'estimate')),
   );
 
-/** The round trip that the form shows for a pair of sites: the mean of the known directions. */
+/**
+ * The round-trip time that the form shows for sites `i` and `j`: the mean of the i-to-j and j-to-i entries, or the only
+ * one given. Null if neither is given.
+ */
 export function shownRoundTrip(file: DecisionFile, i: number, j: number): number | null {
   const known = [file.roundTripsMs?.[i]?.[j], file.roundTripsMs?.[j]?.[i]].filter(
     (ms): ms is number => typeof ms === 'number' && (ms > 0 || i === j),

@@ -11,7 +11,10 @@ export interface GridState {
   readonly plan: GridPlan | null;
   /** Results by consistency level and failure case; null until a cell's first run finishes. */
   readonly cells: readonly (readonly (CellSummary | null)[])[];
-  /** Number of seeds that every cell's results cover; 0 while there are too few for preliminary results. */
+  /**
+   * How many seeded runs are complete in every cell of the grid. It stays 0 until there are enough of them to show
+   * preliminary results.
+   */
   readonly runs: number;
   readonly done: number;
   readonly status: RunsStatus;
@@ -62,7 +65,8 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
     clearTimeout(timer);
     timer = undefined;
     const least = Math.min(...figures.flat().map(unbroken));
-    // Keep showing the preliminary results until all runs finish, so that the recommendation does not flicker.
+    // While runs are still in progress, show results from only the first `FIRST_LOOK_RUNS` seeds. Updating them after
+    // every run would make the recommendation flicker.
     const isLooking = status === 'running' && least < seeds;
     const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
     const cells = figures.map((row) =>

@@ -79,7 +79,10 @@ const FRESH: DiagramSettings = {
   guests: [],
 };
 
-/** Clients that get a lifeline: all if they fit, otherwise the manually driven ones. */
+/**
+ * Returns the clients that get their own row in the space-time diagram. That is all of them if they fit, and otherwise
+ * those that the user controls.
+ */
 export function diagramClients(scenario: Scenario): readonly number[] {
   const { clients } = scenario;
   const most = Math.max(LEAST_PEOPLE, MOST_LINES - mainService(scenario).hosts.length);
@@ -101,7 +104,10 @@ export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(pl
 /** Time shown after the last activity, to include its effects. */
 const LINGERS: Micros = 1_000_000;
 
-/** After a long idle period, the diagram end time that keeps the last activity in view; otherwise null. */
+/**
+ * If the run has been idle for a long time, returns a time just after its last activity, so that the diagram can end
+ * there and still show that activity. Otherwise returns null.
+ */
 export function lastScene({ playhead, run, scenario, slice }: Now): Micros | null {
   const asked = slice.operations.at(-1);
   if (asked?.outcome === null) return null;
@@ -112,7 +118,10 @@ export function lastScene({ playhead, run, scenario, slice }: Now): Micros | nul
   return playhead - last > REACH / 2 ? last + LINGERS : null;
 }
 
-/** The diagram's end time. It stays put if the user seeks back within the visible range. */
+/**
+ * Returns the time at which the space-time diagram ends. If the user seeks back to a time that the diagram already
+ * shows, the end does not move.
+ */
 function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
   const { playhead } = now;
   const last = shownUntil(now);
@@ -124,7 +133,10 @@ function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
 }
 
 const MOST_DEATHS = 3;
-/** The worker counts as hung after this long without a message. Generous, since building a diagram is silent. */
+/**
+ * The worker is considered hung if it sends no message for this long. The limit is generous because the worker sends
+ * nothing while it builds a diagram.
+ */
 const SILENCE_MS = 10_000;
 /** Maximum pause between diagram requests. The pause grows with the time the last diagram took. */
 const REST_MAX_MS = 800;
@@ -134,7 +146,10 @@ class DiagramRequester {
   private readonly store: StoreApi<DiagramStoreState>;
   private readonly openChannel: OpenDiagramWorker;
   private readonly wallMs: () => number;
-  /** Null before the first request and after a crash; the next request opens a new worker. */
+  /**
+   * The channel to the diagram's worker. Null before the first request and after the worker has crashed; the next
+   * request then starts a new worker.
+   */
   private line: DiagramChannel | null = null;
   private deaths = 0;
   private run: Run | null = null;
@@ -194,7 +209,10 @@ class DiagramRequester {
     this.silence = setTimeout(() => this.restartWorker(), SILENCE_MS);
   }
 
-  /** Refreshes the diagram as the run advances. Pauses twice as long as the last one took, to leave CPU for the run. */
+  /**
+   * Refreshes the diagram as the run advances. Between refreshes it waits twice as long as the previous refresh took,
+   * to leave CPU time for the simulation.
+   */
   follow(): void {
     if (this.asked !== null || this.resting !== undefined) return;
     const wait = this.restsUntilMs - this.wallMs();

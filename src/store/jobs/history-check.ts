@@ -42,9 +42,12 @@ export interface HistoryCheckState {
   readonly counts: Readonly<Record<HistoryFinding, number>>;
   /** Position of the history whose details are shown, or null to show the list. */
   readonly chosen: number | null;
-  /** The history that was selected before returning to the list. */
+  /** The position of the history whose details the user last viewed before going back to the list of histories. */
   readonly left: number | null;
-  /** Progress of the selected history's detailed recheck; null if none is running. */
+  /**
+   * The selected history is checked a second time to produce its detailed report. This is the progress of that check,
+   * or null if it is not running.
+   */
   readonly again: HistoryCheckProgress | null;
   /** The properties that the selected history satisfies and violates; null until known. */
   readonly promises: HistoryReport | null;
@@ -73,7 +76,10 @@ const NOTHING: HistoryCheckState = {
 };
 const BEGUN: HistoryCheckProgress = { read: 0, explained: 0 };
 
-/** Runs one file request in a worker. `onEnd` gets null on success. If the worker dies, `again` retries once. */
+/**
+ * Sends one request about a history file to a worker. `onEnd` receives the failure, or null on success. If the worker
+ * dies, `again` (if given) is called to retry the request once.
+ */
 function askAbout(
   slot: CheckerSlot,
   question: FileQuestion,
@@ -125,7 +131,10 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
     );
   };
 
-  /** Checks one history in detail, optionally as another model, by rereading the file up to it. */
+  /**
+   * Checks in detail the history at position `place` in the file, which means reading the file again up to that
+   * history. `model`, if given, overrides the history's data model.
+   */
   const checkInDetail = (place: number, model: RecordedModel | null, again = false): void => {
     const { file } = store.getState();
     if (!file) return;
@@ -176,13 +185,19 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   };
 }
 
-/** The inferred data model that the history was checked against; null if the model was specified. */
+/**
+ * The data model (such as register or set) that the history was checked against, if the checker had to infer it. Null
+ * if a model was specified, in which case `fits` is empty.
+ */
 function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
   const model = judged.kind === 'history' ? judged.judgement.model : null;
   return fits.find((each) => each === model) ?? null;
 }
 
-/** Replaces a history's result with its recheck `again` and updates the counts. Keeps the original `fits`. */
+/**
+ * Replaces a history's result with `again`, the result of checking it a second time, and updates the counts per
+ * finding. The list of data models that suit the history (`fits`) is kept from the first check.
+ */
 function replaced(
   { histories, counts }: HistoryCheckState,
   again: JudgedHistory,

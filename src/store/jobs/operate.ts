@@ -36,7 +36,10 @@ export interface OperateState {
     readonly plan: BatteryPlan | null;
     readonly incidents: Incidents;
   } | null;
-  /** Progress of the search for harmful faults in `run`. `goals` is in the order of `GOALS`. */
+  /**
+   * Progress of the search for faults that break `run`. `goals` has one entry for each kind of harm in `GOALS`
+   * (violation, lost write, outage), in that order.
+   */
   readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
 }
 
@@ -47,8 +50,8 @@ const isSameSystem = (a: Run, b: Run): boolean =>
   (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
 
 /**
- * The fault test suite (`battery`) and fault search results that apply to `run`. A run that either of them generated
- * counts as the setup it came from.
+ * Returns those stored results of the fault test suite (`battery`) and of the fault search that apply to `run`. They
+ * also apply if `run` is one of the runs that the suite or the search generated.
  */
 export function resultsFor(run: Run, { battery, search }: OperateState) {
   const [tested, searched] = [
@@ -65,7 +68,10 @@ export function resultsFor(run: Run, { battery, search }: OperateState) {
   };
 }
 
-/** The pause between live reports is `REST_TIMES` x the last one's duration, clamped to `REST_MS`..`REST_MAX_MS`. */
+/**
+ * The pause between two refreshes of the live incident report is `REST_TIMES` times as long as the last refresh took,
+ * but at least `REST_MS` and at most `REST_MAX_MS`.
+ */
 const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 
 /** Keeps the `live` incident report in sync with the run on screen. The returned cleanup also calls `stop`. */

@@ -29,7 +29,10 @@ export async function sendOperations(
   }
 }
 
-/** Rejects if the checker worker fails or cannot start. */
+/**
+ * Exports the current run's operation history as a file in `format`. The promise rejects if the checker worker fails or
+ * cannot start.
+ */
 export async function runFile(
   app: App,
   format: WrittenFormat,

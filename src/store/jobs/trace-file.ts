@@ -4,7 +4,10 @@ import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/
 import type { TraceFormat, TraceNames } from '../../worker/space-time/messages.ts';
 import type { App } from '../state/app.ts';
 
-/** Exports a trace of the run up to the playhead. `from` applies only to ShiViz. Rejects if the replay fails. */
+/**
+ * Exports a trace of the run up to the playback position. The start time `from` is used only by the ShiViz format.
+ * Rejects if replaying the run fails.
+ */
 export async function traceFile(
   app: App,
   format: TraceFormat,

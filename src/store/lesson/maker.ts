@@ -54,7 +54,7 @@ export interface MadeLesson {
   readonly lesson: Parsed<Lesson>;
   /** Answer options, keyed by the time of the intervention that the question is about. */
   readonly options: Readonly<Record<Micros, readonly PredictionOption[]>>;
-  /** Values that the exercise's goal metrics have in the lesson author's own run. */
+  /** The values of the metrics that the exercise's goals refer to, as measured in the lesson author's own run. */
   readonly now: LessonReadings;
   readonly task: 'sound' | 'unsolved' | 'solvedAtStart' | 'nothing';
 }
@@ -70,7 +70,10 @@ const OF_RUN = [
   'deciding',
   'write.p50Ms',
 ];
-/** Minimum simulated time played after a request; longer than a client's deadline. */
+/**
+ * The minimum simulated time that a lesson keeps playing after a client request. It is longer than a client's deadline,
+ * so the request has ended by then.
+ */
 export const SHORTEST_END: Micros = 1_200_000;
 /** Maximum idle time played after an intervention. The rest is skipped. */
 const LONGEST_WAIT: Micros = 4_000_000;
@@ -95,7 +98,10 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
     acts: interventions.filter((act) => act.at === at),
   }));
 
-/** Metrics that a prediction question can ask about. Those of clients that act at or after `from` come first. */
+/**
+ * Lists the metrics that a lesson can ask the learner to predict. Metrics about clients that send a request at or after
+ * the time `from` come first.
+ */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>
     act.kind === 'invoke' && act.at >= from
@@ -123,7 +129,10 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
   return unit === 'truth' ? [true, false] : null;
 }
 
-/** The run, plus variants of it: one per consistency mode, and one per predefined partition replacing its first cut. */
+/**
+ * Returns variants of the run: one for each consistency mode, and one for each of the scenario's predefined partitions,
+ * which takes the place of the run's first cut.
+ */
 function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const isSwitchable = focusOf(scenario).settings.switchable === true;
   const modeRuns = isSwitchable
@@ -148,7 +157,8 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly P
   );
   const conditions = sorted.map((value): Condition => [reading, 'is', value]);
   if (known.length === 1) {
-    // All variants give the same value, so offer "less" and "more" as the wrong answers.
+    // Only the correct value is known, so there are no other values to offer as wrong answers. Offer "less than that"
+    // and "more than that" instead.
     if (typeof own === 'number' && own > 0) conditions.unshift([reading, '<=', own - 1]);
     conditions.push([reading, '>=', typeof own === 'number' ? own + 1 : 0]);
   }
@@ -182,7 +192,10 @@ function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly 
 
 const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly LessonReadings[]>>>();
 
-/** Measures a metric. Results are cached, because editing the lesson's text does not change the runs. */
+/**
+ * Measures the metric `name` at the given moments of the runs (`sittings`). Results are cached, so that editing the
+ * lesson's text does not simulate the runs again.
+ */
 function read(
   open: OpenExaminer,
   material: LessonSourceRun,
@@ -196,7 +209,7 @@ function read(
   return readings;
 }
 
-/** Rejects if the runs cannot be simulated. */
+/** Builds a lesson from a run and the author's draft. The promise rejects if the lesson's runs cannot be simulated. */
 export async function makeLesson(
   open: OpenExaminer,
   material: LessonSourceRun,

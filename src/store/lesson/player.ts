@@ -39,7 +39,10 @@ const isRemark = (step: LessonStep): boolean =>
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** True if the exercise needs the simulation running for the user's actions to have an effect. */
+/**
+ * True if the simulation must keep playing during this step's exercise. It need not if the learner may only change the
+ * consistency mode (`rule`).
+ */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -48,12 +51,18 @@ export class Player {
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /** The lesson and step that this player last set. If the app state differs, a link changed it. */
+  /**
+   * The lesson and step that this player last wrote to the app state. If the app state now holds another one, it was
+   * changed by opening a link.
+   */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** A CAP proof exercise answer that came in a link, held until the exercise is graded and it can be replayed. */
+  /**
+   * An answer to the CAP proof exercise that arrived in a share link. It is kept here until the exercise's answers have
+   * been graded, and is then replayed.
+   */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -83,7 +92,10 @@ export class Player {
     this.go(step);
   }
 
-  /** Previews a lesson being authored. Leaving it returns to its run and the authoring form. */
+  /**
+   * Previews a lesson that the user is writing. Saves the current run and playhead, so that leaving the preview can
+   * return to them and to the lesson form.
+   */
   tryOut(lesson: Lesson): void {
     const { run, playhead } = this.app.store.getState();
     this.start({ lesson, step: 0 });
@@ -149,8 +161,8 @@ export class Player {
   }
 
   /**
-   * Plays answer `position` of the CAP proof exercise. `pays` picks the execution with or without a payment; the
-   * default is one where the answer fails.
+   * Plays the answer at index `position` in the CAP proof exercise. Each answer has two executions, with and without a
+   * payment, and `pays` picks one. By default, plays one in which the answer fails.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
@@ -168,7 +180,10 @@ export class Player {
     this.isActing = false;
   }
 
-  /** Replays the answer to the CAP proof exercise that came with a link, once the exercise has been graded. */
+  /**
+   * A shared link may carry the sender's answer to the CAP proof exercise. Once all possible answers have been
+   * evaluated, this finds the sender's among them and replays it.
+   */
   private answerAsSent(): void {
     const { sent } = this;
     const judged = this.now.marks[this.now.step]?.desk?.judged;
@@ -184,7 +199,8 @@ export class Player {
     const stop = this.beside(direction);
     if (stop) {
       const step = stop.lesson.steps[stop.step]!;
-      // When moving on to a text-only step, keep the current run on screen, since the text comments on it.
+      // When moving forward to a lesson step that has only text, leave the current run on screen, because the text
+      // comments on that run.
       const { lesson, solution, step: here } = this.now;
       const isAfter =
         direction > 0 && stop.lesson === lesson && (solution !== null || stop.step > here + 1);
@@ -198,7 +214,10 @@ export class Player {
     else this.leave();
   }
 
-  /** Opens a lesson and has a worker grade all its steps, unless it is already open. */
+  /**
+   * Opens a lesson, unless it is already open. A worker then simulates each step in advance, to compute its results and
+   * the right answer to its question.
+   */
   private loadLesson(lesson: Lesson, talk: number): void {
     if (lesson === this.now.lesson && !this.now.unplayable) {
       this.store.setState({ talk });
@@ -222,7 +241,10 @@ export class Player {
     this.endWalk = close;
   }
 
-  /** Goes to a step. `keep` leaves the current run on screen, for an exercise attempt or a remark about it. */
+  /**
+   * Goes to the lesson step at `index`. If `keep` is true, the current run stays on screen instead of the step's own,
+   * e.g. while the learner attempts an exercise.
+   */
   private go(index: number, keep = false): void {
     const { store, actions } = this.app;
     const { lesson, scenes, talk, visit } = this.now;
@@ -282,7 +304,10 @@ export class Player {
     }
   }
 
-  /** Checks whether a prediction question has the same answer with other seeds, once its step is over and graded. */
+  /**
+   * After a lesson step is over and graded, reruns it with other random seeds to check whether its prediction question
+   * still has the same answer.
+   */
   private trySeeds(): void {
     const { lesson, step, phase, marks } = this.now;
     const right = marks[step]?.right[0];
@@ -334,7 +359,8 @@ export class Player {
 
   private onAppChange(now: State, before: State): void {
     if (this.isActing) return;
-    // Defer the sync, because a link sets its lesson first and its run just afterwards.
+    // Sync in a microtask, because opening a share link sets the lesson first and the lesson's run only just
+    // afterwards.
     if (now.lesson !== before.lesson) queueMicrotask(() => this.syncWithApp());
     if (now.lesson !== this.place || !this.now.lesson || this.now.unplayable) return;
     const { actions } = this.app;
@@ -342,7 +368,8 @@ export class Player {
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    // Keyboard shortcuts can restart the run or move past the lesson step's end; revert either.
+    // A keyboard shortcut can restart the run, or move playback past the end of the lesson step. In the first case,
+    // play the lesson step again. In the second, seek back to its end.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);

@@ -13,7 +13,10 @@ import type {
   ProofWorld,
 } from '../../engine/index.ts';
 
-/** A lesson step's phase. 'waiting': for the user to act or predict. 'over': any exercise is now open. */
+/**
+ * The phase of a lesson step. In 'waiting', it waits for the user to act or to predict the outcome. In 'over', it has
+ * finished playing, and its exercise, if any, can be attempted.
+ */
 export type Phase = 'waiting' | 'playing' | 'over';
 
 export type Unplayable =
@@ -28,7 +31,10 @@ export interface Attempt {
   /** Index of the option that the user predicted, or null. */
   readonly chosen: number | null;
   readonly seeds: { readonly same: number; readonly runs: number } | null;
-  /** The latest measurements of the user's run. */
+  /**
+   * The latest results of the learner's run: its metrics (`readings`), and whether it follows the exercise's rules
+   * (`conduct`).
+   */
   readonly live: { readonly readings: LessonReadings; readonly conduct: ExerciseConduct } | null;
   /** The run and time at which the exercise's goal was met. Cleared when that run leaves the screen. */
   readonly solution: { readonly run: Run; readonly playhead: Micros } | null;
@@ -36,7 +42,10 @@ export interface Attempt {
   readonly cells: readonly SettingsOutcome[] | null;
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly tried: readonly number[];
-  /** In the CAP proof exercise: the execution on the map, either with or without the payment. */
+  /**
+   * The CAP proof compares two executions, one with a payment and one without. This is the one that the map currently
+   * shows.
+   */
   readonly world: ProofWorld | null;
 }
 
@@ -78,7 +87,10 @@ export const CLOSED: LessonProgress = {
 export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined =>
   lesson?.steps[step];
 
-/** False while the current or next lesson step has an unanswered prediction, which the map must not reveal. */
+/**
+ * False while the learner has yet to answer a prediction question in the current or next lesson step. Until then, the
+ * map must not give the answer away.
+ */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';
   return lesson?.steps[step + 1]?.bet === undefined;

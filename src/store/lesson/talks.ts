@@ -13,7 +13,10 @@ export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'st
 /** The “Start here” lessons, which end with a recap. */
 export const BEGINNER_PATH = NUMBERED.slice(0, 3);
 
-/** The teacher's presentation plan. `minutes` has one duration per length in `TALKS`; 0 skips the row. */
+/**
+ * The teacher's plan for a talk, one row per segment. `minutes` gives the segment's duration in a talk of 10, 20 and 45
+ * minutes (`TALKS`); 0 means that the segment is skipped.
+ */
 export const SHEET = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },

@@ -67,7 +67,8 @@ export class Director {
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // Apply the deferred press of Next, unless the intro is now prompting: it would then trigger a cut or payment.
+      // The user pressed Next while the worker was busy. Apply that press now, unless the intro has since begun
+      // prompting for an action, because Next would then perform that cut or payment.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }
@@ -82,8 +83,8 @@ export class Director {
 
   event(event: OpeningEvent): void {
     if (!this.opening) return;
-    // Ignore user actions while the worker is busy, as they need a displayed frame. A press of Next is deferred
-    // instead.
+    // Ignore user actions while the worker is busy, because they act on a displayed frame. A press of Next (`proceed`)
+    // is remembered and handled later.
     if (event.kind !== 'tick' && this.session.busy) {
       if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;

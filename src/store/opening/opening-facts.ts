@@ -73,7 +73,10 @@ export function commonValue(signs: readonly (number | null)[]): number | null {
   return signs.every((value) => value === first) ? first : null;
 }
 
-/** Updates the facts from a new summary. `signs` are the replicas' displayed values at that time. */
+/**
+ * Updates the facts that the guided intro reports (such as the leader and the payments' outcomes) from a new run
+ * summary. `signs` holds the value that each replica shows at that time.
+ */
 export function updateOpeningFacts(
   facts: OpeningFacts,
   part: OpeningPart,

@@ -20,9 +20,15 @@ export interface OpeningScriptStep {
   readonly asked: OpeningPrompt | null;
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
-  /** Simulated time that this intro step plays. 'same-moment' means until where the run in the first mode stopped. */
+  /**
+   * How much simulated time this intro step plays. The intro shows the same events in two modes; 'same-moment' plays
+   * until the time at which it stopped in the first mode.
+   */
   readonly plays: Micros | 'same-moment';
-  /** Time in ms for reading the caption, once its results are known. Infinity waits for a button press. */
+  /**
+   * How long the caption stays on screen for reading, in ms, counted from when the results that it reports are known.
+   * With Infinity, it stays until the user presses a button.
+   */
   readonly reads: number;
   /** An extra condition for ending the step, checked once its simulated time has been played. */
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
@@ -50,7 +56,8 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
-    // A short reading time, because the caption's first two sentences were already visible during the payment.
+    // `reads` is the time in ms allowed for reading the caption. It is short here, because the caption's first two
+    // sentences were already shown during the previous step's payment.
     reads: 1500,
     until: ({ check }) => isOver(check),
   },

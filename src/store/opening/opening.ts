@@ -14,11 +14,17 @@ export { ASHA_AMOUNT } from './opening-steps.ts';
 export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
 export const REWIND_MS = 600;
 
-/** Extra simulated time to play while the results that a caption describes are still unknown. */
+/**
+ * A step of the guided intro waits for the result that its caption describes. If that result is still unknown when the
+ * step is due to end, the step is extended by this much simulated time.
+ */
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
 
-/** An undo target: a point where the guided intro prompted for an action or waited for the presenter. */
+/**
+ * A point in the guided intro that undo can return to. One is saved whenever the intro asks the user to act or waits
+ * for the presenter.
+ */
 interface Checkpoint {
   readonly stage: number;
   readonly playhead: Micros;
@@ -37,9 +43,15 @@ export interface Opening {
   readonly extensions: number;
   readonly part: OpeningPart;
   readonly facts: OpeningFacts;
-  /** Simulated time at which the intro's run in the first mode ended. */
+  /**
+   * The guided intro plays the same events under two consistency modes. This is the simulated time at which the first
+   * of those two runs ended.
+   */
   readonly sameMoment: Micros;
-  /** Time of the client Asha's second payment. The replay in the other mode starts just before it. */
+  /**
+   * The time of client Asha's second payment in the guided intro. When the intro replays the run under the other
+   * consistency mode, it starts just before this time.
+   */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -49,7 +61,7 @@ export type OpeningEvent =
       readonly kind: 'tick';
       readonly elapsedMs: number;
       readonly playhead: Micros;
-      /** The latest summary if it is current for the playhead, otherwise null. */
+      /** The latest summary of the run, or null if that summary is not up to date with the playhead. */
       readonly slice: RunSummary | null;
       /** The replicas' displayed values at the playhead. */
       readonly signs: readonly (number | null)[];
@@ -68,9 +80,15 @@ export type OpeningEffect =
   | { readonly kind: 'repair-all' }
   /** Replay the same interventions in the other mode, starting at `from`. */
   | { readonly kind: 'replay'; readonly mode: Mode; readonly from: Micros }
-  /** Rewind to an earlier prompt and discard later interventions. */
+  /**
+   * Rewind to an earlier point at which the guided intro asked the user to act, and discard the interventions made
+   * since.
+   */
   | { readonly kind: 'go-back'; readonly to: Micros; readonly rule: 'first' | 'same' }
-  /** With reduced motion, jump to the messages' next network hop instead of animating. */
+  /**
+   * Used instead of animation when the user prefers reduced motion: jump ahead to the next network hop of the messages
+   * in flight.
+   */
   | { readonly kind: 'hop' }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
@@ -132,7 +150,10 @@ export function holdsAt(opening: Opening, playhead: Micros): boolean {
   return playhead >= opening.gate;
 }
 
-/** True if the cut is the one the narration assumes: client Asha in a minority of two, client Ravi in the majority. */
+/**
+ * True if cutting `fibres` gives the partition that the guided intro's narration assumes. That has two sides: client
+ * Asha with a minority of two replicas, and client Ravi with the majority.
+ */
 export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): boolean {
   const host = (client: string): string =>
     scenario.clients.find(({ id }) => id === client)?.host ?? '';
@@ -157,7 +178,8 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningTransi
     screenMs: 0,
     idleMs: 0,
     extensions: 0,
-    // An intervention takes effect one microsecond after the displayed frame.
+    // `gate` is the time at which this intro step stops playing. If the step begins with an intervention, extend it by
+    // 1 µs, because interventions take effect 1 µs after the displayed frame.
     gate: stage.act ? gate + 1 : gate,
   };
   return {
@@ -253,7 +275,10 @@ function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
   }
 }
 
-/** Handles Next when nothing is prompted: skips the reading time or, with reduced motion, shows the next network hop. */
+/**
+ * Handles the Next button while the intro is not asking the user to act. If the step has finished playing, skips the
+ * wait for reading its caption. Otherwise, with reduced motion, advances by one network hop.
+ */
 function skipAhead(opening: Opening, context: OpeningContext): OpeningTransition {
   if (context.playhead < opening.gate) {
     return { opening, effects: context.reducedMotion ? [{ kind: 'hop' }] : [] };
@@ -270,7 +295,7 @@ function tick(
   const facts = event.slice
     ? updateOpeningFacts(opening.facts, opening.part, context.scenario, event.slice, event.signs)
     : opening.facts;
-  // The reading time starts only once the results that the caption describes are known.
+  // The time allowed for reading this step's caption starts only once the results that the caption describes are known.
   const complete =
     opening.screenMs > 0 ||
     !stage.until ||
@@ -285,13 +310,15 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // With reduced motion, an early press of Next advances one network hop and then waits for another press.
+    // With reduced motion, pressing Next before the step's results are known (`screenMs` is then Infinity) advances by
+    // one network hop, and then waits for another press.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }
     return { opening: { ...now, ...extended }, effects: [] };
   }
-  // In presenter view or with reduced motion, wait for a button press, which sets `screenMs` to Infinity.
+  // A step of the intro normally ends once its caption has been shown for `stage.reads` ms. In presenter view or with
+  // reduced motion, it waits for a button press instead, which sets `screenMs` to Infinity.
   const led = context.led && stage.reads > 0;
   const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);

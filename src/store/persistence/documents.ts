@@ -26,7 +26,7 @@ export type OpenResult =
   | {
       readonly ok: true;
       readonly link: LinkContent;
-      /** A warning about implausible values in the file, or about its migration. */
+      /** A warning to show with the opened file: it has implausible values, or it was converted from an older format. */
       readonly doubt?: Notice;
     }
   | OpenFailure;
@@ -62,7 +62,7 @@ function nameAt(data: unknown, path: string): string | null {
   const id = within(item, 'id');
   return typeof id === 'string' && id !== '' && id.length <= NAME_LENGTH_MAX ? id : null;
 }
-/** Longer ids are not quoted in messages. */
+/** The longest id that an error message will quote. Longer ids are left out of the message. */
 const NAME_LENGTH_MAX = 40;
 
 export function openFragment(fragment: string): OpenResult {

@@ -6,7 +6,10 @@ import type { Storage } from '../state/storage.ts';
 
 export const NO_STORAGE: Storage = { getItem: () => null, setItem: () => undefined };
 
-/** A storage that prefers this tab's `own` entries to `shared` ones, and never clears another tab's shared value. */
+/**
+ * Combines this tab's storage (`own`) with the one that all tabs share. Reads try `own` first. Writes go to both,
+ * except that clearing a key leaves the shared value alone if another tab wrote it.
+ */
 export function ownFirst(own: Storage, shared: Storage): Storage {
   return {
     getItem: (key) => own.getItem(key) || shared.getItem(key),

@@ -7,7 +7,10 @@ import type { Branch } from '../../worker/shared/slice-types.ts';
 export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
-  /** Ids of the saved branches merged into this node, newest first. Empty for an unsaved current run. */
+  /**
+   * The ids of the saved branches that this node stands for, newest first. A branch that is a prefix of another shares
+   * its node. Empty for the current run if it is not saved.
+   */
   readonly branches: readonly number[];
   readonly name: string | null;
   readonly run: Run;
@@ -36,13 +39,19 @@ export function divergenceTime(a: Run, b: Run): Micros {
 
 type Line = Omit<BranchNode, 'leaves' | 'number'>;
 
-/** True if a saved run has no name or interventions and only tried another setup, so it is not listed. */
+/**
+ * True if the user merely tried a setup in this branch and moved on: it has no name or interventions, and the `next`
+ * run has another scenario, mode, settings or seed. Such branches are not listed.
+ */
 const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   name === null &&
   run.interventions.length === 0 &&
   SYSTEM.some((part) => !isSamePart(part, next, run));
 
-/** Oldest first, by earliest saved branch id. A node that was never saved sorts last. */
+/**
+ * Comparator that puts the oldest node of the branch tree first, judged by the id of its earliest saved branch. A node
+ * without any saved branch comes last.
+ */
 const byAge = (a: Line, b: Line): number =>
   (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
 
@@ -52,7 +61,8 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Merge into the node with the same interventions, or else the oldest node that continues this branch.
+    // Find a listed entry that already covers this branch: one that is the same run or, failing that, the oldest one
+    // that is identical to it for as far as the branch was played.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines
@@ -65,7 +75,7 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
     lines[lines.indexOf(line)] = {
       ...line,
       branches: [...line.branches, id],
-      // The most recent name wins.
+      // If several merged branches have a name, keep the one that `line` already has, which is the most recent.
       name: line.name ?? name,
       until: Math.max(line.until, shownUntil),
     };
@@ -110,7 +120,10 @@ export function otherBranches(
 
 /** Interventions that are in only one of two runs, or in both at different times. */
 export interface RunDifference {
-  /** The first non-intervention field in which the two runs differ, or null if there is none. */
+  /**
+   * The first of the fields scenario, mode, settings and seed in which the two runs differ. Null if they differ at most
+   * in their interventions.
+   */
   readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
   readonly here: readonly Intervention[];
   readonly there: readonly Intervention[];

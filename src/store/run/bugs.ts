@@ -96,7 +96,8 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
       const on = (said.find((bug) => bug !== undefined) ?? null) as InjectedBugName | null;
       return [{ ...group, on, rule: null }];
     }
-    // Offer to switch to a consistency mode whose guarantees these bugs would violate.
+    // These bugs are in a protocol that the run is not using. Offer to switch to a mode, such as CP, in which they take
+    // effect.
     const mode = bugs[0]?.profile.modes[0] ?? null;
     return settings.switchable === true && mode && MODES.includes(mode)
       ? [{ ...group, on: null, rule: mode }]

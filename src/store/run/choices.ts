@@ -18,7 +18,10 @@ export interface ControlOption {
 
 /** A set of mutually exclusive options: a case study's row of modes or strategies, or one slider. */
 export interface Control {
-  /** The slider's id; null for the row of modes or strategies. */
+  /**
+   * The id of the slider that this control represents. Null if it is instead the row of buttons that selects a mode or
+   * strategy.
+   */
   readonly slider: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
@@ -27,7 +30,10 @@ export interface Control {
   readonly original?: Scenario | undefined;
 }
 
-/** A case study whose scenario may be a modified copy of a built-in one. `original` is the unmodified scenario. */
+/**
+ * A case study as the app shows it. Its scenario may be a modified copy of a built-in one, in which case `original`
+ * holds the unmodified scenario.
+ */
 export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
@@ -68,7 +74,10 @@ function choicesOf(
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/** The options to compare side by side: the displayed key's, else the case study's, else all modes. */
+/**
+ * The modes or strategies offered for side-by-side comparison. Uses the list defined for the displayed key if there is
+ * one, then the case study's list, and otherwise all modes.
+ */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
@@ -96,13 +105,19 @@ const pathsOf = ({ options }: Control): string[] => [
   ...new Set(options.flatMap(({ settings }) => settings.map(({ path }) => path))),
 ];
 
-/** True if the base scenario's value at `path` equals one that an option sets, so it may not be the default. */
+/**
+ * True if the base scenario's value at `path` is one that an option of this control sets. The scenario may then have
+ * that option built in, so its value cannot be taken as the field's default.
+ */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
     settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
   );
 
-/** A field's default value, which applies under any option that does not set it. */
+/**
+ * Returns the default value of the scenario field at `path`. The field has this value whenever the control's selected
+ * option does not set it.
+ */
 const usualValue = (control: Control, path: string): unknown =>
   valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
 
@@ -118,7 +133,8 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
-    // Check the settings first: the resolved scenario omits disabled timeline entries.
+    // Look in the run's settings before the resolved scenario, because a timeline entry that has been turned off is
+    // missing from the scenario.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
@@ -128,7 +144,8 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches every field, so look for one that a single field identifies, such as an injected bug.
+  // No option matches all of the current settings. Fall back to an option that alone matches the current value of one
+  // of its settings, such as the name of an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -138,7 +155,10 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   return [marked, whole].find(({ length }) => length === 1)?.[0];
 }
 
-/** The setting changes and mode that select an option without affecting the other controls. */
+/**
+ * Returns the setting changes and the mode to apply when the user picks `option` in `control`. What the other controls
+ * have selected is left as it is.
+ */
 export function changesTo(
   control: Control,
   option: ControlOption,
@@ -146,13 +166,16 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the mode if the option names one, or if the run's old mode would override the option's strategy.
+  // If this control governs the mode, the mode must be set in two cases: the chosen option names a mode, or the run
+  // already has one, which would override the option's strategy.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  // A custom scenario that reuses a case study's controls may lack the option's strategy.
+  // `implied` is the settings of the option's strategy. It is undefined if the scenario has no such strategy, as can
+  // happen when a custom scenario reuses a case study's controls.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // A new strategy replaces the old one, so keep the old one's unrelated values as individual settings.
+  // A run has only one strategy, so choosing another drops all of the old one's settings (`before`). `staying` holds
+  // those that this control does not govern, which are kept as individual settings.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

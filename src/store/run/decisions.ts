@@ -8,7 +8,10 @@ export type Decision = Scenario['timeline'][number] & { readonly id: string; rea
 const isDecision = (entry: Scenario['timeline'][number]): entry is Decision =>
   entry.id !== undefined && entry.by !== undefined;
 
-/** The run's scripted decisions, including disabled ones, in scenario order. */
+/**
+ * Returns the operator decisions in the run's timeline, which are the entries with an `id` and a `by`. Disabled ones
+ * are included, and the order is the scenario's.
+ */
 export function decisionsOf(run: Run): Decision[] {
   const written = writtenScenario(run);
   return written.ok ? written.value.timeline.filter(isDecision) : [];
@@ -22,7 +25,10 @@ export const resetDecisions = ({ settings }: Run): SettingChange[] =>
     .filter(({ path }) => DECISION_PATH.test(path))
     .map(({ path }) => ({ path, value: null }));
 
-/** The setting change that moves or disables a timeline entry. Clears the override if `to` is the default. */
+/**
+ * Returns the setting change that reschedules the scenario's timeline entry `id`, or turns it on or off. If `to` equals
+ * the entry's default, the change removes the override instead.
+ */
 export function changeDecision(
   run: Run,
   id: string,

@@ -2,7 +2,10 @@
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
 export class FallbackRuns {
-  /** Checkpoints from before the last load and before the last intervention. */
+  /**
+   * The checkpoints to fall back to after a crash. One is saved before the current run was loaded, and one before the
+   * latest intervention.
+   */
   private tapes: readonly RunCheckpoint[] = [];
   private fresh: RunCheckpoint | null;
 
@@ -10,12 +13,18 @@ export class FallbackRuns {
     this.fresh = fresh;
   }
 
-  /** Call before the run is replaced. */
+  /**
+   * Remembers the current run (`before`) as the one to fall back to if its replacement crashes. Call this before
+   * loading another run.
+   */
   load(before: RunCheckpoint | null): void {
     this.tapes = before ? [before] : [];
   }
 
-  /** Call before an intervention is applied. */
+  /**
+   * Remembers the run as it is before an intervention (`before`), to fall back to if the intervention crashes it. Call
+   * this before applying the intervention.
+   */
   act(before: RunCheckpoint): void {
     this.tapes = [...this.tapes.slice(0, 1), before];
   }

@@ -14,7 +14,10 @@ export const anyBroken = ({ cuts, faults }: Pick<RunSummary, 'cuts' | 'faults'>)
 
 const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
 
-/** True if the network was disrupted at any time up to the playhead, which skews the latencies. */
+/**
+ * True if a network fault was injected at any time up to the playhead. The measured latencies then do not reflect a
+ * healthy network.
+ */
 export const wasCut = ({
   run,
   scenario,

@@ -4,7 +4,10 @@ import type { OpeningStepId } from '../state/state.ts';
 /** The guided intro's seed, chosen so that host `bkc` leads first and no request fails before the partition. */
 export const OPENING_SEED = 7;
 
-/** The leader when playback starts. The prerendered first frame shows it before anything is simulated. */
+/**
+ * The host that is Raft leader when the guided intro starts to play. It is a constant because the prerendered first
+ * frame must show the leader before anything has been simulated.
+ */
 export const OPENING_LEADER = 'bkc';
 
 /** Simulated time at which playback starts. The first second is spent electing a leader. */
@@ -12,6 +15,9 @@ export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 
-/** True for the guided intro's steps before its first prompt, the only ones that the initial bundle covers. */
+/**
+ * True for the first two steps of the guided intro, before it asks the user to act. The initially loaded code can show
+ * only these steps; later ones need lazy-loaded code.
+ */
 export const isPrelude = (openingStep: OpeningStepId | null): boolean =>
   openingStep === 'hello' || openingStep === 'agree';

@@ -4,8 +4,8 @@ import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 /**
- * Builds the run for one strategy and variant of a case study. Prefers adding settings to `base` over a custom
- * scenario, to keep the link short.
+ * Builds the run for one strategy and variant of a case study. Where possible it only adds settings to `base`, because
+ * a modified scenario would have to be stored whole in the share link.
  */
 export function gridRun(
   record: SystemRecord,
@@ -17,14 +17,17 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // Store the base scenario, so that the next variant opened is derived from it and not from this one.
+    // Record which scenario this is a variant of. If the user then opens another variant, it is derived from that base
+    // scenario instead of from this variant.
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // Settings are applied after the strategy, so drop those of the variant that would override it.
+  // A run applies its strategy's settings first and its own settings afterwards. Drop the variant's settings that have
+  // the same path as one of the strategy's, so that the strategy wins.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // Express the mode as the run's `mode`, because a setting would override the mode toggle.
+  // If a setting fixes the service's mode, move that value to the run's `mode` field. Left as a setting, it would
+  // override whatever the user picks with the mode toggle.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -10,7 +10,10 @@ export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>
   act: Act,
 ): act is Exclude<Act, { readonly kind: VisibleInterventionKind }> => !SHOWN.includes(act.kind);
 
-/** Returns null if the effect is visible without a notice. */
+/**
+ * Returns the notice that confirms an intervention and offers Undo, or null if the intervention's effect is already
+ * visible without a notice.
+ */
 export const doneNotice = (intervention: UntimedIntervention): Notice | null =>
   needsFaultNotice(intervention)
     ? { key: 'handDone', parameters: {}, action: 'undo', intervention }

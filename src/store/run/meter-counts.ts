@@ -39,8 +39,8 @@ class RequestCounter {
 }
 
 /**
- * Separate counters for the whole run and for the time since the cut, so that switching between the two restarts
- * neither.
+ * `always` counts requests over the whole run, and `lately` only since the latest link cut. Keeping both avoids a
+ * recount when the view switches between the two periods.
  */
 const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 

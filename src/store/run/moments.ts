@@ -4,7 +4,10 @@ import { slowMotionFactor } from './pace.ts';
 import type { RunSession } from './session.ts';
 import type { State } from '../state/state.ts';
 
-/** Returns the playhead from the earlier time shown to explain a violation. False if none is shown. */
+/**
+ * While a violation is being explained, the playhead is moved back to it. This ends that view and restores the previous
+ * playhead. Returns false if no violation was being shown.
+ */
 export function leaveMoment(store: StoreApi<State>, session: RunSession): boolean {
   const { moment, cameFrom } = store.getState();
   if (!moment) return false;
@@ -15,14 +18,17 @@ export function leaveMoment(store: StoreApi<State>, session: RunSession): boolea
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** Clears `cameFrom`, the playhead to return to after seeking back, whenever the run changes. */
+/** After the user seeks back, `cameFrom` holds the time to return to. This clears it whenever the run changes. */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/** Clears `cameFrom`, the playhead saved before seeking back, once playback reaches it again. */
+/**
+ * `cameFrom` is the playback position from which the user jumped back in time. Returns the state update that clears it
+ * once playback reaches that position again.
+ */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 

@@ -8,10 +8,16 @@ export interface TunableValues {
   readonly customers: number;
 }
 
-/** A cache: every timeline update needs these values, and a run never changes. */
+/**
+ * Caches the result of `tunableValues` for each run, because every timeline update needs it. `Run` objects are
+ * immutable, so an entry never goes stale.
+ */
 const known = new WeakMap<Run, TunableValues>();
 
-/** Returns null if the run's scenario is invalid, which never happens in the UI. */
+/**
+ * Returns the run's quorum settings for Tunable mode, cached per run. Returns null if the run's scenario is invalid,
+ * which never happens in the UI.
+ */
 export function tunableValues(run: Run): TunableValues | null {
   const cached = known.get(run);
   if (cached) return cached;

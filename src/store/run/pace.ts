@@ -35,11 +35,17 @@ export interface PaceInput extends Tempo {
 }
 
 export interface Tempo {
-  /** The playback speed at which a median network hop takes half a real second. */
+  /**
+   * The slow-motion playback speed used for the user's own requests. At this speed, a network hop of median latency
+   * takes half a second of real time.
+   */
   readonly handFactor: number;
-  /** True if clients have workloads, so there are no idle periods. */
+  /** True if the clients send requests automatically, so that the run has no idle periods. */
   readonly busy: boolean;
-  /** True if requests take seconds (waiting for other services or blocks), too long for slow motion. */
+  /**
+   * True if requests take seconds, because they wait for other services or for blockchain blocks. Playing such requests
+   * in slow motion would take too long.
+   */
   readonly patient?: boolean;
 }
 
@@ -68,7 +74,10 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/** Links with under this fraction of the slowest link's latency are left out of the median hop time. */
+/**
+ * The median link latency, which sets the slow-motion speed, ignores links whose latency is below this fraction of the
+ * slowest link's.
+ */
 const WIRING = 0.1;
 
 /** The playback speed, rounded to 1/n, at which a median network hop takes half a real second. */
@@ -119,8 +128,8 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
 }
 
 /**
- * Fast-forwards a long idle period at a constant speed. A speed recomputed from the time left would keep falling and
- * never reach the end.
+ * Chooses a speed for fast-forwarding through a long idle period, and keeps it until the period ends. Recomputing it
+ * from the remaining time would slow playback ever more, so that it never got there.
  */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;
@@ -142,7 +151,8 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextUserMoment ?? null;
-  // Speed up gradually. Brake gradually before a user's message, but at once after an intervention.
+  // Playback speeds up gradually. It slows down gradually as the next message of a user's request approaches, but drops
+  // to a lower target speed at once, as after an intervention.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

@@ -12,7 +12,10 @@ export const GAP_MS = 500;
 /** Minimum advance per button press in step-by-step playback: about one network hop within Mumbai. */
 const STEP: Micros = 18_000;
 
-/** The next time in step-by-step playback: the `next` event, at least `STEP` ahead but never past `gate`. */
+/**
+ * The time that one press advances to in step-by-step playback. It is `next`, the time of the next event, but at least
+ * `STEP` after the playhead and never later than the limit `gate`.
+ */
 export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
   Math.min(gate, Math.max(next, playhead + STEP));
 
@@ -44,7 +47,10 @@ export class Pacing {
         : { speed: { auto: false, factor, because: 'chosen' }, factor, wait: null };
   }
 
-  /** Call when the run is replaced. A change of mode or settings slows playback briefly. */
+  /**
+   * Call when the run is replaced. If the mode or settings changed, records the playhead time, so that playback slows
+   * down briefly after it.
+   */
   load(before: Run | null, run: Run, playhead: Micros): void {
     this.ruleChangedAt =
       before && modeAndSettingsKey(before) !== modeAndSettingsKey(run) ? playhead : null;

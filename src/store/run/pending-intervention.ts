@@ -1,4 +1,7 @@
-/** Resends an unacknowledged intervention once if the worker dies, when the new worker reaches its time. */
+/**
+ * If the worker dies before acknowledging an intervention, this resends it once. It waits until the replacement worker
+ * has simulated up to the intervention's time.
+ */
 import type { Micros } from '../../engine/index.ts';
 
 interface PendingAction {

@@ -24,7 +24,10 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /** Pairs the replay's metrics so far with its scenario: the one being loaded, or else `shown`. */
+  /**
+   * The metrics that the replay in progress has produced so far, with the scenario that they belong to: the one being
+   * loaded if there is one, otherwise the one on screen (`shown`).
+   */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

@@ -19,13 +19,13 @@ const PRESETS: readonly QuorumPreset[] = [
   { id: 'profiles', read: 3, write: 3, deadline: 2_000_000 },
   { id: 'feeds', read: 1, write: 2, deadline: 500_000 },
   { id: 'logs', read: 1, write: 1, deadline: 100_000 },
-  // The deadline matches how long a Paxos proposer keeps retrying.
+  // SERIAL uses Paxos. The client's 2 s deadline equals the time for which a Paxos proposer keeps retrying.
   { id: 'payments', read: 'SERIAL', write: 'SERIAL', deadline: 2_000_000 },
 ];
 
 /**
- * The presets that a service supports: none unless it can have five replicas per key, and `payments` only if it can run
- * Paxos.
+ * The quorum presets that a service can use. There are none unless it can keep five replicas of each key. The
+ * `payments` preset also needs the SERIAL (Paxos) level.
  */
 export function presetsFor({ agreement: { kept }, levels }: Tunable): QuorumPreset[] {
   if (kept.where !== 'anywhere' || kept.most < REPLICAS) return [];

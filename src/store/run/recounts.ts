@@ -39,8 +39,8 @@ export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
 /**
- * The violation to highlight: the latest by a user-driven client, else the first since the last network change, else
- * the first.
+ * Picks the violation to highlight. It prefers the latest one revealed by one of the user's own operations, then the
+ * first one since the network last changed, and then the first of the run.
  */
 export function leadingViolation({
   violations,

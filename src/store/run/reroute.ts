@@ -36,7 +36,10 @@ function quickest(
   return best.get(to) ?? null;
 }
 
-/** Finds a link whose cut would complete a predefined partition, and the side that it would cut off. */
+/**
+ * Finds a predefined partition that needs only one more link to be cut. Returns that link (`fibre`) and the name of the
+ * side that would then be cut off (`joins`), or null if there is none.
+ */
 function oneMore(
   scenario: Scenario,
   cut: ReadonlySet<string>,

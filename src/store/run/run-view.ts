@@ -13,7 +13,10 @@ export interface ViewPorts extends Pick<
   EngineListener,
   'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
-  /** Called with each frame to show. If the frame completes a seek, `ended` is that seek, with its buffered state. */
+  /**
+   * Called with each frame to show. If the frame completes a seek, `ended` is that seek, which holds the state updates
+   * that were withheld during it. Otherwise `ended` is null.
+   */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
 }
@@ -48,7 +51,7 @@ export class RunView {
   seek: PendingSeek | null = null;
   /** How far the pending seek has been simulated. */
   reached: Micros = 0;
-  /** The last summary received, even if it is not on screen yet. */
+  /** The latest summary of the run's state received from the worker, even if it is not on screen yet. */
   latest: SliceOfRun | null = null;
   private news: Partial<State> | null = null;
   private readonly ports: ViewPorts;
@@ -68,7 +71,8 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Show partial metrics only when replaying a changed run. In a plain seek the charts remain valid.
+        // Show the worker's partial metrics only while a changed run is being replayed. A seek within the same run does
+        // not need them, because its charts are still valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -86,8 +90,8 @@ export class RunView {
   }
 
   /**
-   * Switches to a `client` that has prefetched the next run, showing `snapshot` at once if given. The old client is
-   * paused, and the caller must give it a new listener.
+   * Switches to another worker's `client`, which has already simulated the run to be shown. Displays `snapshot`
+   * immediately if it is given. The old client is paused, and the caller must give it a new listener.
    */
   switchTo(
     client: EngineClient,
@@ -125,7 +129,10 @@ export class RunView {
     else this.news = { ...this.news, ...news };
   }
 
-  /** Starts a seek to `to`, or to the first frame that arrives if null. `anew` means a different run. */
+  /**
+   * Starts a seek to the time `to` or, if that is null, to the time of the first frame that arrives. `anew` is true if
+   * the seek is into a different run from the one on screen.
+   */
   lead(to: Micros | null, anew: boolean): void {
     this.seek = new PendingSeek(to, anew);
     this.reached = 0;
@@ -133,7 +140,10 @@ export class RunView {
     if (anew) this.news = null;
   }
 
-  /** Seeks within the same run. Carries over any buffered scenario, since the worker sends it only once. */
+  /**
+   * Starts a seek to another time in the same run. If a seek in progress is holding a new scenario that is not yet
+   * shown, this seek takes it over, because the worker sends the scenario only once.
+   */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};
     this.lead(to, anew);

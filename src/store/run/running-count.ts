@@ -1,6 +1,6 @@
 /**
- * Counts a growing history incrementally, visiting only new and unfinished operations: up to 300,000 arrive five times
- * a second, but only about 100 are new.
+ * Keeps counts over a growing operation history by visiting only new and unfinished operations. The history, up to
+ * 300,000 operations long, is delivered five times a second with only about 100 new ones.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 
@@ -25,8 +25,8 @@ class CounterCursor<C extends HistoryCounter> {
   }
 
   /**
-   * True if `operations` extends the history seen so far. Records keep their identity, so comparing the last completed
-   * one is enough.
+   * True if `operations` is a continuation of the history counted so far. The record of the last completed operation
+   * must still be the same object, and each open operation must still be in its position.
    */
   isContinuedBy(operations: Operations): boolean {
     const { latest, open } = this;
@@ -57,12 +57,15 @@ class CounterCursor<C extends HistoryCounter> {
 }
 
 export class RunningCount<C extends HistoryCounter> {
-  /** Counters keyed by their history's first operation, which is a different object in each run. */
+  /**
+   * One counter per run. The key is the first operation in the run's history, because that is a different object in
+   * each run.
+   */
   private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**
-   * Returns a counter updated to `operations`; the next call mutates it. Calls `create` if the history was replaced or
-   * rewound, or `fits` rejects the old counter.
+   * Returns a counter that has processed all `operations`. It is cached, so the next call mutates it. A new one is made
+   * with `create` if the history was replaced or rewound, or if `fits` rejects the cached one.
    */
   of(operations: Operations, create: () => C, fits: (counter: C) => boolean = () => true): C {
     const [first] = operations;

@@ -38,7 +38,10 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** If a `hop` (jump to the next event) is waiting for the worker, the time it must not pass. Else null. */
+  /**
+   * While a jump to the next event is waiting for the worker's reply, the time beyond which the jump must not go. Null
+   * if no jump is waiting.
+   */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -47,7 +50,10 @@ export class RunSession {
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
-  /** The `fresh` parameter supplies the run to show if the current run and all earlier ones fail. */
+  /**
+   * `fresh` is the last-resort run to show, if the current run crashes and so does every earlier run that the session
+   * falls back to.
+   */
   constructor(
     store: StoreApi<State>,
     openChannel: OpenChannel,
@@ -137,7 +143,10 @@ export class RunSession {
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /** After a failure, loads the next earlier run not yet tried. Reports a crash if none is left. */
+  /**
+   * After a run fails, falls back to the most recent earlier run that has not been tried yet. Reports a crash if no
+   * such run is left.
+   */
   private fallBack(detail: string, why: RunFailure): void {
     const next = this.fallbacks.next();
     if (!next) {
@@ -181,7 +190,10 @@ export class RunSession {
     this.submit(() => this.client.revise('redo', this.playhead));
   }
 
-  /** Sends a change to the worker if none is in flight, saving a fallback checkpoint first. */
+  /**
+   * Calls `send` to pass a change to the worker, after saving a checkpoint to fall back on. Returns false without
+   * sending if there is no checkpoint yet or another change is still in flight.
+   */
   private submit(send: () => void): boolean {
     if (!this.checkpoint || this.client.intervening) return false;
     this.fallbacks.act(this.checkpoint);
@@ -201,7 +213,10 @@ export class RunSession {
     this.commit({});
   }
 
-  /** For reduced motion: jumps to the next notable event, but not past the time `gate`. */
+  /**
+   * Used in place of animation if the user prefers reduced motion. Moves the playhead to the next notable event, but
+   * not past the time `gate`.
+   */
   hop(gate: Micros): void {
     if (this.busy) return;
     const next = this.view.outlook?.nextMoment ?? null;
@@ -215,7 +230,10 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** While a run is loading, holds the run that it replaces (null for the first). Otherwise null. */
+  /**
+   * Null unless a new run is loading. While one is, the result's `run` is the run being replaced, or null if this is
+   * the first run.
+   */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }
@@ -336,13 +354,15 @@ export class RunSession {
 
   private hearLoaded(scenario: Scenario): void {
     this.store.setState({ mode: mainService(scenario).mode, trouble: null });
-    // The screen still shows the previous run, so defer the new scenario until the seek ends.
+    // During a seek the screen still shows the previous run, so put the new scenario in the store only when the seek
+    // ends.
     if (this.frame && this.view.seek) this.view.seek.hold({ scenario });
     else this.store.setState({ scenario });
   }
 
   private hearFrame(frame: Frame, ended: PendingSeek | null): void {
-    // The simulation is behind, so pull the playhead back to it.
+    // The worker has not yet simulated as far as the playhead, so move the playhead back to the time of the frame that
+    // it sent.
     if (!ended && frame.time < this.playhead) this.time = frame.time;
     this.view.frames.show(frame);
     if (ended) {

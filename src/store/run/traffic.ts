@@ -10,8 +10,8 @@ export const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 
 const SIZE = 'crowd.size';
 
 /**
- * Starting balance under heavy traffic, which would drain a default wallet in 100 s and leave no successful writes to
- * measure.
+ * The wallets' starting balance when traffic is heavy. The default balance would be spent within 100 s, and then no
+ * write would succeed.
  */
 const HEAVY_BALANCE = 500_000;
 
@@ -20,7 +20,10 @@ export function withLightTraffic(run: Run): Run {
   return { ...run, settings: [{ path: SIZE, value: CLIENTS.light }] };
 }
 
-/** The setting changes for a traffic level. A custom scenario keeps its own balance. */
+/**
+ * The setting changes that select a level of background traffic. In a built-in scenario, heavy traffic also raises the
+ * background clients' starting balance; a custom scenario's balance is left alone.
+ */
 export function trafficChanges({ scenario }: Run, level: TrafficLevel): SettingChange[] {
   const size = { path: SIZE, value: CLIENTS[level] };
   if (typeof scenario !== 'string') return [size];

@@ -33,8 +33,8 @@ export interface ModeValues {
 }
 
 /**
- * A value's source: the mode (`rule`), a real system's default (`shipped`), the scenario (`service`) or the user
- * (`hand`).
+ * Where a setting's value comes from: the selected mode (`rule`), the default of the real database being modelled
+ * (`shipped`), the scenario (`service`) or the user (`hand`).
  */
 export type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
@@ -42,11 +42,14 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /** `mode` is the run's mode; `rule` is the mode whose values are shown. Editing one switches to `rule`. */
+  /**
+   * `mode` is the run's current mode, and `rule` is the mode whose settings are displayed. When the user edits one of
+   * those settings, the run switches to the mode in `rule`.
+   */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
-  /** The values of the mode's preset. */
+  /** The settings that the displayed mode has by default (its preset), before any overrides. */
   readonly own: ModeValues;
   readonly origin: Readonly<Record<ModeField, SettingOrigin>>;
   /** True if the user set the replica count. */
@@ -64,7 +67,10 @@ export interface ClientTimeouts {
   readonly byHand: boolean;
 }
 
-/** `focus` selects the service. Returns null if the run's scenario is invalid, which never happens in the UI. */
+/**
+ * Describes the run's quorum settings in Tunable mode, for the service that `focus` selects. Returns null if the run's
+ * scenario is invalid, which never happens in the UI.
+ */
 export function tunableOf(
   run: Run,
   parked: Run['settings'],
@@ -156,7 +162,10 @@ const BY_REGION: readonly ConsistencyLevelName[] = [
 ];
 const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
-/** The consistency levels that suit the number and regions of the replicas, plus those in `inForce`. */
+/**
+ * Returns the consistency levels to offer: those that are possible with this many replicas and regions, plus the ones
+ * currently selected (`inForce`).
+ */
 function levelsFor(
   { copies }: QuorumAnalysis,
   inForce: readonly (ConsistencyLevelName | number)[],

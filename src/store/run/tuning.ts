@@ -1,6 +1,6 @@
 /**
- * Stores Tunable mode's options as run settings, so that links carry them, and sets them aside (`parked`) in other
- * modes.
+ * Stores the options of Tunable mode (the quorum settings) as run settings, so that share links include them. While
+ * another mode is active, they are kept aside in `parked`.
  */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
@@ -23,7 +23,10 @@ export const MODE_FIELDS = [
 ] as const;
 export type ModeField = (typeof MODE_FIELDS)[number];
 
-/** The fields for the replica count, overall or per region. Unlike mode fields, they survive a mode change. */
+/**
+ * The settings for the number of replicas, overall or per region. They keep their values when the user changes the
+ * mode, whereas settings such as read repair are reset.
+ */
 export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
 export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 
@@ -49,7 +52,10 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
-/** Deletes the injected bugs that `changes` turn off from a custom scenario, where they would stay active. */
+/**
+ * If `changes` turn off an injected bug, also deletes the bugs written into a custom scenario itself. Clearing the
+ * setting alone would leave those active.
+ */
 function withoutBugs(
   scenario: Run['scenario'],
   changes: readonly SettingChange[],
@@ -71,8 +77,8 @@ function withoutBugs(
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
- * Deletes from a custom scenario each circuit breaker, capacity or rate limit that `changes` turn off, since only
- * absence means "off".
+ * Applies the `changes` that turn off a circuit breaker, capacity limit or rate limit, by deleting that field from a
+ * custom scenario. These fields have no "off" value; they are off only when absent.
  */
 function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
@@ -87,7 +93,10 @@ function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[])
   }, scenario);
 }
 
-/** How the injected bugs changed: 'putRight' if all were removed, 'mistake' for any other change, else null. */
+/**
+ * Compares the injected bugs of two runs. Returns null if they are the same, 'putRight' if `after` has no bugs left,
+ * and 'mistake' for any other change.
+ */
 export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight' | null {
   const bugs = ({ settings, scenario }: Run): readonly unknown[] => [
     ...settings.filter(({ path }) => BUG_PATH.test(path)).map(({ value }) => value),
@@ -98,12 +107,15 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
-/** Caches the last run's resolved scenario, which is needed for each mode prefetched or selected. */
+/**
+ * Caches the resolved scenario of the run last passed to `switched`, which is called with the same run for each mode
+ * that is selected or simulated in advance.
+ */
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run in `mode`. Tunable mode's settings could make AP reject requests, so they move to `parked` until
- * Tunable is selected again.
+ * Returns the run switched to `mode`. On leaving the Tunable mode, its quorum settings are set aside in `parked`,
+ * because they could make AP reject requests. They return when Tunable is selected again.
  */
 export function switched(
   before: Run,

@@ -7,7 +7,10 @@ import type { State, TimelineRequest } from '../state/state.ts';
 const WHILE_PLAYING: Micros = 500_000;
 
 export class WantedReadings {
-  /** One entry per subscription, so that a metric stays listed until its last subscriber leaves. */
+  /**
+   * The metrics that the UI has subscribed to. A metric appears once per subscriber, so it stays in the list until its
+   * last subscriber leaves.
+   */
   private readonly wanted: string[] = [];
   private askedAt: Micros | null = null;
 

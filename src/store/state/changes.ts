@@ -6,7 +6,7 @@ import type { Intervention, Micros, Run } from '../../engine/index.ts';
 
 export interface RunVersion {
   readonly run: Run;
-  /** Tunable mode's settings, put aside while another mode is active. */
+  /** The settings that the user chose in Tunable mode, saved while another mode is active. */
   readonly parked: Run['settings'];
   readonly playhead: Micros;
   /** The furthest time played, where the timeline ends. */
@@ -16,13 +16,19 @@ export interface RunVersion {
 }
 
 export interface RunChange {
-  /** What changed. 'shown' groups all the changes made automatically by a scripted demo. */
+  /**
+   * What changed: the consistency mode (`rule`), other settings (`numbers`), the seed, a restart (`start`) or the whole
+   * run. `shown` groups all the changes that a scripted demo made.
+   */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
   readonly before: RunVersion;
   readonly after: RunVersion;
 }
 
-/** Undo and redo stacks of whole-run changes, newest last. */
+/**
+ * The undo and redo stacks for changes that replace the whole run, such as a new mode, settings or seed. The newest
+ * change is last.
+ */
 export interface RunChanges {
   readonly done: readonly RunChange[];
   readonly undone: readonly RunChange[];
@@ -37,7 +43,10 @@ export interface UndoStep {
 const sameInterventions = (a: Run, b: Run): boolean =>
   JSON.stringify(a.interventions) === JSON.stringify(b.interventions);
 
-/** The version to show after an undo or redo. Mode, settings and seed changes keep the current playhead. */
+/**
+ * Returns the version of the run to show after undoing or redoing a change. For a change of mode (`rule`), settings
+ * (`numbers`) or seed, the playhead stays where it is now.
+ */
 function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
   return staying ? { ...to, playhead: now.playhead, frontier: now.frontier } : to;
@@ -61,7 +70,7 @@ export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoSt
   return { change, changes, to: landing(change, change.after, now) };
 }
 
-/** Undoes changes until `run` is reached. Returns null if they do not lead back to it. */
+/** Undoes one change after another until the current run is `run`. Returns null if the undo stack runs out first. */
 export function stepBackTo(run: Run, changes: RunChanges, now: RunVersion): UndoStep | null {
   const step = stepBack(changes, now);
   return !step || step.to.run === run ? step : stepBackTo(run, step.changes, step.to);

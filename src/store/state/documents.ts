@@ -13,7 +13,10 @@ export interface TextFile {
 /** Where a shared link starts: shortly before the playhead, at the run's start, or at the playhead. */
 export type Start = 'earlier' | 'beginning' | 'here';
 
-/** Omitted options default to the current state, without autoplay or a fixed language. */
+/**
+ * Options for creating a share link. By default the link reflects the app's current state, does not start playing by
+ * itself, and does not force a language.
+ */
 export interface ShareLinkOptions {
   readonly title?: string;
   readonly start?: Start;
@@ -43,7 +46,10 @@ export interface DocumentState {
 }
 
 export interface DocumentActions {
-  /** Opens a link fragment, or sets `notice` if it is invalid. With a `story` caption, autoplays and opens `panel`. */
+  /**
+   * Opens the run encoded in a link's URL fragment, or shows an error notice if it is invalid. If `story` is given, the
+   * run plays at once, with `story` as a notice and with `panel` open.
+   */
   readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */
   readonly showRun: (run: Run, playhead: Micros) => void;

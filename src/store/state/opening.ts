@@ -33,14 +33,20 @@ export interface OperationFact {
   readonly why: Why | null;
   /** The balance in the reply, or null. */
   readonly left: number | null;
-  /** The host that coordinated the request. `gathered` counts the replicas that it reached. */
+  /**
+   * The host that coordinated the request. If the request failed for lack of a quorum, `gathered` says how many
+   * replicas it reached (`have`), out of how many, and how many it needed.
+   */
   readonly host: string;
   readonly gathered: { readonly have: number; readonly of: number; readonly need: number } | null;
 }
 
 /** What happened in the guided intro's run. The narration is chosen to match. */
 export interface OpeningFacts {
-  /** The leader at the first payment. `leaderGroup` is its side of the partition. */
+  /**
+   * `leader` is the host that was the Raft leader at the first payment. `leaderGroup` is the side of the partition on
+   * which that host lies.
+   */
   readonly leader: string | null;
   readonly leaderGroup: string | null;
   /** Id of the predefined partition whose links the user cut; null if the user cut other links. */
@@ -60,7 +66,10 @@ export interface OpeningFacts {
   readonly raviAgain: OperationFact | null;
   /** The first linearizability violation in the replay under AP. */
   readonly contradiction: FoundViolation | null;
-  /** The replicas' common value after the repair, or null while they differ. `lost` is the lost payment. */
+  /**
+   * `settled` is the balance on which the replicas agree after the partition heals, or null while they differ. `lost`
+   * is the payment that was lost, if any.
+   */
   readonly settled: number | null;
   readonly lost: OperationFact | null;
 }
@@ -71,7 +80,10 @@ export interface OpeningState {
   /** The action that the guided intro is asking of the user. Valid only while `openingStep` is set. */
   readonly asked: OpeningPrompt | null;
   readonly facts: OpeningFacts | null;
-  /** True after 8 s of inactivity, to repeat the gesture hint and focus ring. Any action clears it. */
+  /**
+   * True once the user has been inactive for 8 s. The guided intro then repeats its gesture hint and highlights the
+   * control to use. Any action resets it.
+   */
   readonly nudge: boolean;
 }
 

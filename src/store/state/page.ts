@@ -15,13 +15,16 @@ export interface Notice {
   readonly intervention?: UntimedIntervention;
 }
 
-/** The point in a run at which an operation missed a payment, shown on the map to explain a violation. */
+/**
+ * The moment in a run when an operation failed to see an earlier payment. The map shows this moment to explain a
+ * violation.
+ */
 export interface ViolationMoment {
   readonly violation: FoundViolation;
   readonly at: Micros;
   /** The payment that was missed, and the operation that missed it. */
   readonly operations: readonly OperationRecord[];
-  /** True if playback should resume when the user returns from viewing this earlier time. */
+  /** True if playback should resume when the user stops viewing the violation and returns to the run's current time. */
   readonly resume: boolean;
 }
 
@@ -30,11 +33,17 @@ export interface PageState {
   /** Data for the event log (`feed`) and the inspector (`inside`). Each is null while its panel is closed. */
   readonly feed: Feed | null;
   readonly inside: ServiceInspection | null;
-  /** The earlier time being viewed to explain a violation. Cleared when the playhead returns. */
+  /**
+   * The earlier moment that the map has jumped to in order to explain a violation. Reset to null when playback goes
+   * back to where the user was.
+   */
   readonly moment: ViolationMoment | null;
   /** The host shown in the inspector. */
   readonly inspected: string | null;
-  /** Ids of the operations that the open panel lists: those counted by the metric that the user tapped. */
+  /**
+   * Ids of the operations to list in the open panel. When the user taps a metric, these are the operations that the
+   * metric counted.
+   */
   readonly listed: readonly number[];
   readonly notice: Notice | null;
   /** A fatal error, such as the engine failing to start. */

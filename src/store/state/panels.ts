@@ -1,5 +1,8 @@
 export interface PanelDescriptor {
-  /** The panel's section in the More menu, if listed. 'destination' shows only when the header is hidden. */
+  /**
+   * The section of the More menu that lists this panel; absent if it is not listed. The 'destination' section appears
+   * only when the page header is hidden.
+   */
   readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
   /** Set if the button that opens the panel is hidden during the guided intro. */
   readonly freePlayOnly?: true;
@@ -7,7 +10,10 @@ export interface PanelDescriptor {
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /** Id of the parent panel, if this is one of its views. Switching views does not count as navigation. */
+  /**
+   * If this panel is an alternative view of another panel, the id of that panel. Switching between such views adds no
+   * step to the Back history.
+   */
   readonly viewOf?: string;
   /** Keyboard shortcut that toggles the panel. */
   readonly key?: string;

@@ -26,7 +26,10 @@ export interface RunState {
   readonly slice: RunSummary;
   /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
-  /** While a run is replayed to the playhead: its scenario, and its metrics so far. */
+  /**
+   * The scenario and the metrics so far of a run that is being simulated again from its start up to the playhead. Null
+   * when no such replay is in progress.
+   */
   readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
   /** Tunable mode's settings, put aside while another mode is active. */
   readonly parked: Run['settings'];
@@ -60,7 +63,10 @@ export interface RunActions {
   readonly redo: () => void;
   readonly startAgain: () => void;
   readonly openStage: (scenario: Run['scenario']) => void;
-  /** Opens free play on `map` (default: the current one). Switching maps keeps the mode and traffic level. */
+  /**
+   * Opens the playground, where the user experiments freely, on `map` (default: the current map). Switching maps keeps
+   * the consistency mode and the traffic level.
+   */
   readonly openPlayground: (map?: Playground) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;

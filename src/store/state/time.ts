@@ -4,14 +4,20 @@ import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/s
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
 export type TimelineRequest =
-  /** Subscribes to the timeline's event counts for the intervals between consecutive `edges`. */
+  /**
+   * Subscribes to the event counts that the timeline displays. `edges` divides time into intervals, and events are
+   * counted per interval.
+   */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
   /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `wanted` is false. */
   | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
   /** Moves the playhead to the next or previous event of the kind `by`. */
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
-  /** Opens a saved branch, at the same playhead if it was played that far. */
+  /**
+   * Switches to a saved branch of the run. The playhead stays where it is, provided that the branch had been played
+   * that far.
+   */
   | { readonly kind: 'open'; readonly branch: number }
   /** Names a branch (null for the current one). An empty `name` restores the generated one. */
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
@@ -30,7 +36,10 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The operations or accounts that each subscribed metric counts, keyed by the JSON of `{casesOf: reading}`. */
+  /**
+   * For each metric that the UI subscribes to, the individual operations or accounts that it counts. The key is the
+   * JSON text of `{ casesOf: metric }`.
+   */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
@@ -49,8 +58,8 @@ export interface TimeState {
   /** True during the rewind animation of a mode change. */
   readonly rewinding: boolean;
   /**
-   * Set during a seek. 'blank': nothing is shown yet. 'slow': it is taking long. 'bound': slow, and not cancellable as
-   * it follows an undo.
+   * Non-null while a seek is in progress. 'blank': no run is on screen yet. 'slow': the seek is taking a long time.
+   * 'bound': the seek is slow and cannot be cancelled, because it follows an undo.
    */
   readonly replaying: 'blank' | 'slow' | 'bound' | null;
   /** How far the pending seek has been simulated. */

@@ -10,13 +10,19 @@ import type { ShellContext } from './context.ts';
 import { storyTime } from './story-clock.ts';
 import { kilometresAt } from './track-position.ts';
 
-/** Fallback until the messages load: plain numbers without a unit. */
+/**
+ * A fallback for use until the messages for the scenario's kind of value have loaded. It shows values as plain numbers,
+ * without a unit.
+ */
 const bare = (words: Messages): Messages => ({
   ...words,
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-/** Maps a kind of value that has a unit, such as minutes, to a unitless one, for custom case studies. Rupees are kept. */
+/**
+ * Replaces a kind of value that implies a unit, such as minutes, with a plain number, because that unit may not suit a
+ * custom case study. Rupees are left as they are.
+ */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 
@@ -26,8 +32,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     app.store,
     useShallow(({ scenario }) => {
       const { kept, settings, service, key } = focusOf(scenario);
-      // Format values as times if a workload writes timestamps under any strategy, as strategies can be shown side by
-      // side.
+      // The values are times if any client's workload writes timestamps. Check all of the scenario's strategies
+      // (alternative sets of settings) too, because they can be shown side by side.
       const isTime =
         scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
         Object.values(scenario.strategies ?? {})
@@ -48,7 +54,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
-    // Format timestamps as clock times. A value below 1000 is an amount, not a timestamp, so it stays a number.
+    // If the case study stores timestamps as values, show them as times of day. A value below 1000 is taken to be an
+    // ordinary amount, and is shown as a number.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../../i18n/datatypes/page/index.ts')

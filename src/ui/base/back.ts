@@ -7,15 +7,21 @@ type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** Number of open overlays that survive navigation (the side-by-side view and presenter view). */
+  /**
+   * How many of the open overlays are of a kind that stays open when the user navigates, namely the side-by-side view
+   * and presenter view.
+   */
   readonly lasting?: number;
-  /** Number of overlays carried over from the previous page, which have no history entries on this one. */
+  /**
+   * The number of overlays, such as the side-by-side view, that stayed open from the previous page. They have no
+   * browser history entries of their own on this page.
+   */
   readonly inherited?: number;
   readonly panel?: string;
 }
 
 interface Open {
-  /** Closes the overlay. For a stack of panels, `left` is how many stay open. */
+  /** Closes the overlay. If the overlay is a stack of panels, it closes all but the bottom `left` of them. */
   readonly close: (left: number) => void;
   /** The panels stacked in this overlay. Each takes one browser history entry. */
   readonly panels: readonly (string | undefined)[];
@@ -27,7 +33,7 @@ const entry = (): Entry => (history.state as Entry | null) ?? {};
 /** Number of browser history entries that overlays have pushed on top of the current run's entry. */
 export const above = (): number => entry().above ?? 0;
 
-/** How many overlays should be open according to the current history entry. */
+/** The number of overlays, such as panels, that should be open according to the current browser history entry. */
 const counted = (): number => above() + (entry().inherited ?? 0);
 
 const open = new Map<OverlayKind, Open>();
@@ -64,7 +70,8 @@ function onPopState(): void {
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // `visit` identifies one navigation to a page. Back closes overlays only within the same visit.
+  // History entries with the same `visit` id belong to the same page. Back closes an overlay, such as a panel, only if
+  // it stays on that page.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();

@@ -19,7 +19,10 @@ interface KeyContext {
   readonly target: Element | null;
 }
 
-/** Returns false if the key does not apply, which leaves it to the browser. */
+/**
+ * Handles a keyboard shortcut. It returns false if the shortcut does not apply at the moment, and the browser then
+ * handles the key as usual.
+ */
 type KeyHandler = (context: KeyContext) => unknown;
 
 export interface KeyCommand {
@@ -36,7 +39,10 @@ export interface KeyCommand {
 const ZOOM = 1.5;
 const PAN = 0.2;
 
-/** Builds a key handler that zooms or pans the map. It ignores arrows and Home in form fields or when not zoomed in. */
+/**
+ * Builds a key handler that zooms or pans the map. `isPages` marks keys that the page also uses (arrows and Home).
+ * Those are ignored while a form field has focus or the map is not zoomed in.
+ */
 const changesView =
   (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
   ({ screen, target }) => {

@@ -25,7 +25,10 @@ async function recordOf({ run, language }: State): Promise<SystemRecord | undefi
   return (await loadSystem(run.scenario, language)).system?.record;
 }
 
-/** `known` is the run's case study, if already loaded. */
+/**
+ * Opens the side-by-side view, comparing the run with other modes or strategies. Pass the run's case study as `known`
+ * if it is already loaded; otherwise it is loaded here.
+ */
 export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
   const state = app.store.getState();
   const { scenario } = state.run;

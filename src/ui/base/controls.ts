@@ -90,7 +90,8 @@ export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen
 export function useRunName(): RunName {
   const shell = useShell();
   const all = useSystems();
-  // Every compared run's store changes with the main store, so one subscription covers them all.
+  // This reads the compared runs' stores without subscribing to them. One subscription is enough, because they all
+  // change whenever the main store does.
   const nameOf = (run: Chosen): RunName =>
     comparedRunName(
       shell,

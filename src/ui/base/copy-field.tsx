@@ -2,7 +2,10 @@ import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { Button, QuietButton } from './buttons.tsx';
 
-/** Falls back to execCommand, because the Clipboard API is missing over HTTP and may be blocked in a frame. */
+/**
+ * Copies the field's text to the clipboard. It falls back to `execCommand`, because the Clipboard API is missing over
+ * plain HTTP and may be blocked in a frame.
+ */
 async function copiedFrom(field: HTMLInputElement): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(field.value);

@@ -46,7 +46,10 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
   );
 }
 
-/** A button backed by a native input, which remembers a press made before the script loads (early-presses.ts). */
+/**
+ * A button built on a radio or checkbox input. If the user presses it before the app's script has loaded, the input
+ * keeps that state, and early-presses.ts acts on it later.
+ */
 export function EarlyPress(props: {
   readonly type: 'radio' | 'checkbox';
   readonly name?: string;

@@ -9,7 +9,10 @@ export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/** A chunk's text varies by language and by kind of value (such as rupees or minutes). */
+/**
+ * The cache key of a lazy-loaded chunk. The chunk's text depends on both the language and the kind of value that the
+ * scenario stores, such as rupees or minutes.
+ */
 const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
 
 function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {
@@ -29,8 +32,8 @@ export async function preload<Part>(
 }
 
 /**
- * Returns the lazy chunk, or null until loaded. After a language change, returns the old one meanwhile. A failure calls
- * `onMissing`; change `attempt` to retry.
+ * Lazy-loads a part of the UI and returns it, or null until it has loaded. While it reloads after a language change,
+ * the old part is returned. If loading fails, `onMissing` is called; change `attempt` to retry.
  */
 export function useLazy<Part>(
   load: Load<Part> | null,

@@ -40,7 +40,8 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  // A variant may drop parts of a case study on purpose, so check the base scenario for unusable parts instead.
+  // A variant of a case study may leave out parts on purpose. To avoid a false warning about omitted parts, base that
+  // warning on the original scenario instead of the variant.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const system = {

@@ -12,13 +12,19 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   board: [1, 2, 5, 9, 10, 20],
   seats: [1, 2, 4, 6],
 };
-/** Payment amounts, from below one replica's share of a balance to above a card terminal's offline limit. */
+/**
+ * The payment amounts offered to the user. The smallest fits within one replica's share of a split balance, and the
+ * largest exceeds a card terminal's offline limit.
+ */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
 const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
-/** Indices of the amounts preselected for the first two clients. They differ so that partition sides diverge. */
+/**
+ * For the first two clients, the index of the preselected payment amount. The amounts differ so that, if both clients
+ * pay during a partition, the two sides end up with different balances.
+ */
 const FIRST = [4, 3];
 
 type AppView = Pick<App, 'store' | 'frame'>;
@@ -36,7 +42,10 @@ export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): reado
   return amountsOfView(screen, scenario) ?? usual;
 }
 
-/** Lists every amount for every payee. Payees are the other user-driven clients, or else the service's other keys. */
+/**
+ * Lists the transfers that `client` can make: every combination of amount and payee. The payees are the accounts of the
+ * other user-controlled clients or, if there are none, the service's other keys.
+ */
 export function transfersOf(scenario: Scenario, screen: Screen, client: string) {
   const { clients, services } = scenario;
   const amounts = amountsOfView(screen, scenario) ?? TRANSFERS;
@@ -49,7 +58,10 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/** The chosen transfer's index, or the default if it is no longer offered. */
+/**
+ * Returns the index of the money transfer to select among those offered (`all`): the user's choice if it is still in
+ * the list, otherwise the second transfer (or the only one).
+ */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -58,8 +70,8 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
- * The amount on a client's pay button. In the side-by-side view the default is capped at the balance, so that it is not
- * declined.
+ * The amount shown on a client's pay button. In the side-by-side view, unless the user chose an amount, it is capped at
+ * the balance, so that the payment is not declined.
  */
 export function offeredAmount(
   { store, frame }: AppView,
@@ -70,7 +82,8 @@ export function offeredAmount(
   const { comparedRuns, scenario } = store.getState();
   const { kept: valueKind, addsUp, isFlow } = focusOf(scenario);
   const all = amountsFor({ store }, screen);
-  // Ignore an amount that was chosen for another kind of value.
+  // Use the amount that the user picked only if it is among those on offer now. It may have been picked while a
+  // different kind of value, such as minutes, was displayed.
   const chosen = all.find((each) => each === screen.amounts[client]);
   const wanted = chosen ?? all[(FIRST[index] ?? 1) % all.length]!;
   const isBalance = valueKind === 'rupees' && !addsUp && !isFlow;
@@ -80,7 +93,8 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Cap client 0 at the balance (`held`) and client 1 at half of it: the amounts differ and together overdraw it.
+  // Cap the first client's amount at the balance (`held`) and the second's at half of it. The two amounts then differ,
+  // and together they exceed the balance.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 

@@ -6,7 +6,8 @@ export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) 
   const { rules } = useMessages();
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
-  // The switch hides when no other mode is simulated, but not while it has keyboard focus.
+  // The switch is hidden while it is on but no other mode is being simulated. Track keyboard focus, so that it does not
+  // disappear while it is focused.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
   return (

@@ -6,7 +6,10 @@ import type { Report, ReportNode } from '../../report/report.ts';
 import '../../report/report.css';
 import './report-print.css';
 
-/** Renders a report node. `heading` replaces its `h2` tags, and `linked` renders its operation counts as links. */
+/**
+ * Renders a node of a report as React elements. Its `h2` elements use the tag `heading` instead. If `linked` is given,
+ * it renders the nodes that count operations, so that they can be links.
+ */
 export function rendered(
   node: ReportNode,
   heading = 'h2',

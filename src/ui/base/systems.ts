@@ -6,7 +6,8 @@ export function useSystems(): readonly App[] {
   const shell = useShell();
   const app = shell.page ?? shell.app;
   const comparedRuns = useApp((state) => state.comparedRuns);
-  // `comparedRuns` is a dependency because `app.comparedApps()` changes only when it does.
+  // `comparedRuns` is in the dependency list because the result of `app.comparedApps()` changes only when
+  // `comparedRuns` changes.
   return useMemo(
     () => [app, ...(comparedRuns.length > 0 ? app.comparedApps() : [])],
     [app, comparedRuns],

@@ -27,7 +27,7 @@ function linked(node: ReactNode, isProse: boolean): ReactNode {
   const tag = node.type === Fragment ? '' : node.type;
   const { children } = node.props;
   if (typeof tag !== 'string' || NEVER.test(tag) || children === undefined) return node;
-  // Children passed as separate arguments need no React keys.
+  // Pass the children to `cloneElement` as separate arguments, because React would require keys for an array.
   const inside = [children].flat().map((one) => linked(one, isProse || PROSE.test(tag)));
   return cloneElement(node, undefined, ...inside);
 }
@@ -52,7 +52,8 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(from, to)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
-    // Wrap the pieces so that a flex parent does not split them. No CSS rule matches this custom tag.
+    // Wrap the text and its links in one element, or a flex parent would lay out each piece as a separate item. The tag
+    // name is made up, so that no CSS rule matches it.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);
 }
@@ -64,7 +65,8 @@ function TermLink({ term, text }: { readonly term: Term; readonly text: string }
     return relinkSoon;
   }, []);
   return (
-    // `relink` sets the href, which provides the link role and keyboard handling.
+    // The link has no `href` here, so the accessibility lint rules are disabled. `relink` sets the `href` later, which
+    // gives it the link role and keyboard handling.
     // oxlint-disable-next-line jsx-a11y/anchor-is-valid, jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
     <a
       data-term={term}
@@ -111,6 +113,9 @@ function relink(): void {
   }
 }
 
-/** Glossary headings (the non-links) always count as shown. Safari before 17.4 lacks `checkVisibility`. */
+/**
+ * True if this occurrence of a glossary term is visible. An element that is not a link is a heading in the glossary,
+ * and always counts as visible. Safari before 17.4 lacks `checkVisibility`.
+ */
 const isShown = (one: HTMLElement): boolean =>
   one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

@@ -2,7 +2,10 @@ import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import { shallow } from 'zustand/shallow';
 
-/** Measures an element before the first paint and on resize. `measure` must be stable; null keeps the last result. */
+/**
+ * Measures an element before the first paint and on resize. `measure` must keep its identity between renders. If it
+ * returns null, the previous size is kept.
+ */
 export function useMeasured<Size>(
   ref: RefObject<HTMLElement | null>,
   measure: (element: HTMLElement) => Size | null,

@@ -2,7 +2,10 @@ import { useShallow } from 'zustand/shallow';
 import { useApp } from './context.ts';
 import { useReadings } from './system.ts';
 
-/** Counts payments pending `now` and `ever`, with the scoreboard's own queries so that the two agree. */
+/**
+ * Counts the payments that are pending at the moment (`now`) and those that were pending at any time (`ever`). Uses the
+ * same metric queries as the scoreboard, so that the numbers match it.
+ */
 export function usePending(): { readonly now: number; readonly ever: number } {
   const service = useApp(
     useShallow(({ slice }) => [...new Set(slice.flows?.links.map(({ caller }) => caller))]),

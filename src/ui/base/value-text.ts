@@ -1,7 +1,10 @@
 import type { DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 
-/** Formats a key's value `shown`, or else the plain number `sees`, as for a wallet's balance. */
+/**
+ * Formats a key's value. Uses the text items in `shown` if there are any; otherwise formats the number `sees`, such as
+ * a wallet's balance.
+ */
 export function displayValueText(
   { outcome }: Messages,
   shown: DisplayValue | null,

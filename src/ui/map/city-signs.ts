@@ -28,7 +28,10 @@ export function citySigns(
   });
 }
 
-/** The replicas' common value, or the "differ" text with width reserved for the longest value. */
+/**
+ * The value to show on a label shared by several replicas: their common value, or the word "differ" if they disagree.
+ * In that case `room` is their longest value, which sets the label's width.
+ */
 function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],
@@ -48,7 +51,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // Take the shared label's value from replicas that store data, preferably of the displayed service.
+  // These replicas share one map label. Take its value from those that store data rather than coordinate payments
+  // (`isFlow`), and prefer those of the service being displayed.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);
@@ -74,7 +78,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     ...(copies[0]?.tagRoom !== undefined && { tagRoom: copies[0].tagRoom }),
     stale: copies.some(({ stale }) => stale),
     label: words.map.city({
-      // The accessible name begins with the visible text.
+      // Start the accessible name with the text that is visible on the label.
       place: `${name}: ${[shown.value, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
       copies: copies.length,
       tellings: copies.map(({ label: description }) => description).join('. '),

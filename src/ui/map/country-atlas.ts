@@ -9,7 +9,10 @@ import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
 import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
-/** REACH: a host's distance from its city, in drawing units. WIDEST_STEP: maximum angle between two hosts, in degrees. */
+/**
+ * Distance in drawing units at which a host is drawn from its city's point. `WIDEST_STEP` is the largest angle, in
+ * degrees, between neighbouring hosts around that point.
+ */
 const REACH = 2.1;
 const WIDEST_STEP = 52;
 const RADIANS = Math.PI / 180;
@@ -20,7 +23,10 @@ const LEAST_SPAN = 8;
 
 type Cities = Record<string, string[]>;
 
-/** Groups hosts by city. A host's city is its region if a hostless site has that id, or else its own site. */
+/**
+ * Groups hosts by city. Normally a host's city is its site. If the site's `region` is the id of a site without hosts (a
+ * city's network hub), that region is the city instead.
+ */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
   for (const { id, site } of hosts) {
@@ -49,12 +55,18 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...shared.map(([place]) => place),
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
-  /** The map node where a site's links end: its first host, or its own node if it has one and several hosts. */
+  /**
+   * The map node at which a site's links end. This is the site's first host, unless the site has no hosts, or has
+   * several hosts and a node of its own; then it is the site itself.
+   */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
     return first && (others.length === 0 || !nodes[site]) ? first.id : site;
   };
-  /** A lone host's label occupies the spot predefined for its city's clients, so they must go elsewhere. */
+  /**
+   * True if the site has exactly one host. That host's label then takes the spot on the map that is normally used for
+   * the city's clients, so they must be placed elsewhere.
+   */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
   const placements = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({

@@ -4,9 +4,12 @@ import { isInMetro } from '../text/map-choice.ts';
 
 type Places = Readonly<Record<string, LonLat>>;
 
-/** Distance of the map's edge beyond the city's hosts, as a fraction of the city's radius. */
+/** A distant host is drawn this far outside the area of the city's own hosts, as a fraction of that area's radius. */
 const BEYOND = 0.3;
-/** Minimum distance between two distant hosts, as a fraction of the city's radius. */
+/**
+ * Hosts far outside the city are drawn at the edge of the city map. This is the minimum gap between two of them, as a
+ * fraction of the city's radius.
+ */
 const APART = 0.35;
 const KM_PER_DEGREE = 111.2;
 

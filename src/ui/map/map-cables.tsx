@@ -151,7 +151,10 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
   );
 }
 
-/** Draws all cables. The highlight that suggests one to cut is drawn first, so that it covers no cable. */
+/**
+ * Draws all network links. A highlight may suggest a link for the user to cut; it is drawn first, so that it does not
+ * cover any link.
+ */
 export function MapCables({
   layout,
   cables,

@@ -46,7 +46,10 @@ export const LONG_QUEUE = 24;
 /** Distance between the boxes that depict a queue, as a fraction of the queue badge's height. */
 const STEP = 0.3;
 
-/** On a phone, pack a queue's boxes closer together to leave room for its text. */
+/**
+ * The spacing of the small boxes that depict a host's request queue. On a phone they are packed closer, to leave room
+ * for the text beside them.
+ */
 const stepOf = ({ kind }: Scale): number => (kind === 'phone' ? 0.6 * STEP : STEP);
 
 export const queueSize = (layout: Scale, longest: string): ViewportSize => ({

@@ -25,7 +25,8 @@ const tetherPath = (layout: MapLayout, spot: PersonSpot, y: number): string => {
 export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: readonly Tether[] }) {
   return tethers.map(({ client, y }) => {
     const spot = layout.people.find((person) => person.client === client);
-    // Omit the pin-to-card line if zooming has moved the pin near or past the map's right edge.
+    // Omit the line from a client's map pin to its controls if zooming has moved the pin near or past the map's right
+    // edge.
     const beyond = layout.scale > 1 && spot && spot.pin.x > layout.width - 3 * layout.unit;
     if (!spot || beyond) return null;
     const d = tetherPath(layout, spot, y);
@@ -72,7 +73,8 @@ export function MapPeople({
         data-carried={held ? '' : undefined}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !onEnter) return;
-          // The menu that opens takes the focus and must not receive this key press too.
+          // Enter opens a menu, which takes the focus. Prevent the default action, so that the same key press does not
+          // also activate the menu.
           event.preventDefault();
           onEnter(client);
         }}

@@ -7,7 +7,10 @@ import type { PlacedChip } from '../../render/plates.ts';
 import { textWidth } from '../../render/text-width.ts';
 import { patternFill } from './map-land.tsx';
 
-/** Part of the tooltip shown while drawing a cut. `pattern` adds that partition side's swatch before it. */
+/**
+ * One piece of the tooltip that is shown while the user drags to cut links. If `pattern` is set, the text is preceded
+ * by a sample of the fill pattern that marks one side of the partition.
+ */
 export interface BubblePart {
   readonly text: string;
   readonly pattern?: 1 | 2 | 3;

@@ -20,7 +20,10 @@ interface MapPopupsProps {
   readonly onDone: () => void;
 }
 
-/** Lazy-loaded, because only some topologies have value labels shared by several replicas. */
+/**
+ * The popup that lists a city's replicas. It is lazy-loaded, because only some maps group several replicas under one
+ * label.
+ */
 const cards = lazyModule(() => import('./city-card.tsx'));
 
 /** Loads the popups that list a city's replicas. A failed load is retried whenever a value label is selected. */

@@ -53,7 +53,10 @@ export const useLayout = (
 type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
 const noClientMoves: ApplyClientMoves = (whole) => whole;
 
-/** The layout with moved clients at their new hosts. `roamed` does the moving, and is a no-op until loaded. */
+/**
+ * Returns the map layout with each moved client drawn at its new host. `roamed` is the lazy-loaded function that
+ * repositions clients; until it has loaded, the layout is returned unchanged.
+ */
 export const useMovedClients = (
   whole: MapLayout,
   people: MapModel['people'],
@@ -120,7 +123,10 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Adds to each partition side the replica-less map nodes between its hosts, to help place its label. */
+/**
+ * Extends each side of a partition with the map's junctions (nodes without replicas) that lie between its hosts. This
+ * helps to position the side's label.
+ */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
@@ -143,7 +149,10 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
     return curve ? [pointOnCable(curve, where)] : [];
   });
 
-/** Hosts that the focused host cannot reach over uncut links, or that cannot receive from it. */
+/**
+ * The hosts that the `focused` host cannot send to: those that cut links separate from it, plus those that `deafTo`
+ * reports as unable to receive its messages.
+ */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,

@@ -39,7 +39,8 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
               {character}
             </text>
           );
-        // Only digits get the flip animation, so if a word was at this position, flip from blank.
+        // Find the digit that was at this position before, to animate the flip from it. If a word was there, flip from
+        // blank.
         const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
         const flips = flipping && was !== character;
         const cellBox = {
@@ -276,7 +277,8 @@ export function LeaderTag(props: {
   const text = box.flag.width > h ? props.text : undefined;
   const wanted = tagWidth(layout, text);
   const width = Math.min(box.flag.width, wanted);
-  // If the leader badge is narrower than its reserved space, align it next to the value label.
+  // The leader badge may be narrower than the space reserved for it. If that space is left of the replica's value
+  // label, right-align the badge so that it stays next to the label.
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (
@@ -357,7 +359,10 @@ export function MapSigns({
   });
 }
 
-/** Draws leader badges outside the replica buttons, so as not to shift the centre that assistive tools click. */
+/**
+ * Draws the leader badges separately from the replica buttons. Assistive tools click the centre of a button, and a
+ * badge inside the button would shift that centre.
+ */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);

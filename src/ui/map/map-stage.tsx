@@ -60,19 +60,28 @@ export interface MapStageProps {
   readonly reducedMotion?: boolean;
   /** False disables drawing cuts, as on the guided intro's closing screen or during a replay. Default true. */
   readonly canDraw?: boolean;
-  /** Loops a gesture hint across the cables that the user is asked to cut. */
+  /** If true, plays a looping animation that shows how to drag across the cables that the user is asked to cut. */
   readonly ghost?: boolean;
   /** Supplies the frame to paint. Polled once per animation frame. */
   readonly frameSource?: FrameSource;
-  /** Dotted lines that lead from clients' pins to their cards at the map's right (wide screens only). */
+  /**
+   * Dotted lines from each client's marker on the map to that client's controls, which are to the right of the map.
+   * Drawn only on wide screens.
+   */
   readonly tetherTo?: readonly Tether[];
-  /** Partition groups for a set of cut links. Defaults to the connected components, named by place. */
+  /**
+   * Returns the sides into which the network splits if the given links are cut. By default, these are the connected
+   * components, each named after its places.
+   */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
   /** Text of the tooltip shown while drawing a cut. Null hides the tooltip. */
   readonly bubble?: (preview: StrokePreview) => readonly BubblePart[] | null;
   readonly onStrokeStart?: () => void;
   readonly onStrokePreview?: (preview: StrokePreview) => void;
-  /** Called when a cutting drag ends, with the links crossed (never empty) and where, per mille from end a. */
+  /**
+   * Called when the user finishes dragging across links to cut them. `fibres` lists the crossed links and is never
+   * empty. `where` gives each crossing point, from 0 at the link's end `a` to 1000 at its other end.
+   */
   readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
   readonly onStrokeCancel?: () => void;
   readonly onCable?: (fibre: string) => void;
@@ -81,7 +90,10 @@ export interface MapStageProps {
   /** The action offered on a tapped replica label. Without one, a tap only shows the reachable hosts. */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
-  /** Actions for a tapped client. Pins are buttons and draggable only if `onCarry` is set. */
+  /**
+   * `personAction` returns the action to offer when the user taps a client on the map. Client markers become draggable
+   * buttons only if `onCarry` is set.
+   */
   readonly personAction?: (client: string) => MapAction | null;
   readonly onPerson?: (client: string) => void;
   readonly onCarry?: ((client: string, host: string) => void) | undefined;
@@ -101,7 +113,10 @@ export interface TrafficProps {
 
 export interface HighlightLayers {
   readonly onCables: (layout: MapLayout) => ReactNode;
-  /** `taken` lists the areas occupied by the map's labels and the page's overlays. */
+  /**
+   * Renders the highlights that go over the replicas' labels. `taken` lists the areas already occupied by the map's
+   * labels and by overlays.
+   */
   readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
 }
 

@@ -85,7 +85,8 @@ function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): vo
     const outside = (event: PointerEvent): void => {
       if (event.target instanceof Node && !menu.current?.contains(event.target)) onDone();
     };
-    // After a touch the focus may be on the tapped element; Escape must close the menu from there too.
+    // Listen for Escape on the whole document, because after a tap the keyboard focus may be on the tapped element
+    // rather than inside the menu.
     const escape = (event: globalThis.KeyboardEvent): void => {
       if (event.key !== 'Escape' || menu.current?.contains(document.activeElement)) return;
       event.stopPropagation();
@@ -174,7 +175,8 @@ export function ActionMenu({
             each.act();
           }}
           onBlur={({ relatedTarget }) => {
-            // The opening tap's emulated mousedown focuses the tapped element; that must not close the menu.
+            // The tap that opens the menu also fires an emulated mousedown, which moves focus to the tapped map
+            // element. Do not close the menu when focus moves there.
             const there =
               relatedTarget?.closest('.map-menu, [data-host], [data-fibre], [data-client]') ?? null;
             if (relatedTarget !== null && there === null) onDone();

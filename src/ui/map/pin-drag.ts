@@ -4,11 +4,15 @@ import type { MapLayout } from '../../render/layout.ts';
 import type { DraggedPin, PinDragOptions } from './use-pin-drag.ts';
 import { positionIn } from './use-stroke.ts';
 
-/** SLACK: pixels moved before a press becomes a drag. REACH_UNITS: drop radius in drawing units. */
+/**
+ * `SLACK` is how many pixels the pointer must move before a press becomes a drag. `REACH_UNITS` is how close to a
+ * target the drag must end, in the map's drawing units.
+ */
 const SLACK = 6;
 const REACH_UNITS = 2.6;
 
-// Duplicated on purpose: importing these helpers would split the entry bundle's geometry into two chunks.
+// These geometry helpers are duplicated here on purpose. Importing them would make the bundler split the geometry code
+// of the first page load into two chunks.
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 const outside = (v: number, from: number, long: number): number =>
   Math.max(from - v, 0, v - from - long);

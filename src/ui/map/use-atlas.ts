@@ -9,7 +9,10 @@ import { lazyModule } from '../../store/app/lazy-module.ts';
 import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../text/map-choice.ts';
 
 export interface SignedAtlas extends MapAtlas {
-  /** Merges the per-host value labels into the ones that this map shows, such as one per city. */
+  /**
+   * Converts the list of labels, one per host, into the labels that this map shows. For example, it may merge the
+   * labels of all hosts in a city into one.
+   */
   readonly gather?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
 }
 type AtlasOf = (scenario: Scenario) => SignedAtlas;
@@ -41,7 +44,10 @@ const country = lazyModule(async (): Promise<AtlasOf> => {
 const mapFor = (scenario: Scenario) =>
   isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? country : city;
 
-/** Memo key: the scenario without its service settings and background clients, which no atlas shows. */
+/**
+ * Returns the cache key for a scenario's map geometry (atlas). It leaves out the services' settings and the background
+ * clients, because they do not affect that geometry.
+ */
 const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
   JSON.stringify([
     rest,

@@ -18,7 +18,10 @@ import { readPalette } from './palette.ts';
 import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
-/** One frame to paint. A changed `epoch` (after a seek or restart) clears the lost-message crosses. */
+/**
+ * One frame to paint. `epoch` changes after a seek or a restart, which clears the crosses that mark where messages were
+ * lost.
+ */
 interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;
@@ -49,13 +52,19 @@ interface PainterInput {
   readonly cuts: readonly Point[];
   readonly still: boolean;
   readonly theme: string | undefined;
-  /** Called when the set of cut links that show a lost-message cross changes. */
+  /**
+   * The map draws a cross on a cut link where a message has just been lost. This is called with the ids of those links
+   * whenever that set changes.
+   */
   readonly onDeaths: (fibres: ReadonlySet<string>) => void;
 }
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/** How long a cut link's gap stays widened for a lost-message cross, so that frequent losses do not make it flicker. */
+/**
+ * The gap in a cut link widens to fit the cross that marks a lost message. It stays wide for this long afterwards, so
+ * that frequent losses do not make it flicker.
+ */
 const GAP_STAYS_MS = 2000;
 
 const cleared = (
@@ -128,7 +137,7 @@ const createPainter = (
   const names: NamesShown = new Map();
   let routes: { readonly of: MapLayout; readonly all: Routes } | null = null;
   let epoch: number | undefined;
-  /** Link id -> last time that a lost message's cross was shown at the link's cut. */
+  /** For each link id, the last time at which a cross marking a lost message was drawn on that link. */
   const lastDeath = new Map<string, number>();
   let deadOn = '';
   let idle = false;

@@ -78,7 +78,10 @@ const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSi
   return (view) => zoomedView(view, at, factor);
 };
 
-/** Uses a native non-passive listener, because a wheel over the map must never scroll or zoom the page. */
+/**
+ * Handles wheel events on the map. It adds a native, non-passive listener so that it can call `preventDefault`, because
+ * the wheel must not scroll or zoom the whole page.
+ */
 const useWheel = (
   stage: RefObject<HTMLElement | null>,
   { size, drawing }: Options,

@@ -71,7 +71,10 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 
 const NO_PLATES: Plates = { chips: [], counter: null };
 
-/** Places the partition labels and the quorum counter. Recomputed only on a text change or after a zoom or pan. */
+/**
+ * Positions the labels of the partition's sides and the quorum counter on the map. Recomputes them only when their text
+ * changes, or after a zoom or pan.
+ */
 export const usePlates = (
   { whole, view, layout }: MapViewport,
   { chips, counter, signs }: MapModel,

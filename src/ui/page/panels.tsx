@@ -83,7 +83,10 @@ function usePreloadSystemPage(panel: PanelId | null): void {
   }, [panel, words, language]);
 }
 
-/** The panel to show. "See why" works only for registers and CRDTs, so other data gets the `cases` panel. */
+/**
+ * Returns the panel to show. The `why` panel, which explains a violation, supports only registers and CRDTs. For other
+ * data types, the `cases` panel is shown instead.
+ */
 function shownPanel({ panel, scenario }: State): PanelId | null {
   if (panel !== 'why') return panel;
   const { merges, isRegister } = focusOf(scenario);

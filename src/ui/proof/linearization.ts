@@ -1,12 +1,16 @@
 /**
- * Finds a sequential order for a linearizable history, by chaining dependent operations and sorting the chains by time.
+ * Finds a valid sequential order for a linearizable history. Operations that depend on each other are linked into
+ * chains, and the chains are then sorted by time.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 import { operationsWithReplies } from '../text/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];
-  /** Sort key: the smaller of the chain's earliest completion and its latest invocation. */
+  /**
+   * Orders the chains of operations. It is the earliest completion of any operation in this chain, or the latest
+   * invocation if that is earlier.
+   */
   readonly at: number;
 }
 

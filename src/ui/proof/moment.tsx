@@ -59,7 +59,10 @@ export function MomentPlate(shown: ShownMoment) {
   );
 }
 
-/** The map highlights for a violation's cause, drawn only while the playhead is at that time. */
+/**
+ * Builds the map layers that highlight the links and replicas involved in a violation. They are drawn only while the
+ * playhead is at the moment that caused the violation.
+ */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
   onSigns: (layout, taken) => <HighlightedReplicas {...{ shown, layout, taken, frame }} />,
@@ -103,7 +106,8 @@ function HighlightedReplicas({
   const message = messageAt(evidence, shown, layout, frame());
   const readerNode = layout.nodes[missed.host ?? ''];
   const end = message?.died ? strings.message.died : strings.message.flying;
-  // Label the message or, if none was sent, the reader's node. A narrow map has no room for the latter.
+  // Put the label on the message that carried the missed write. If no such message was sent, put it on the reader's
+  // replica, but only on a wide map, since a narrow one has no room.
   const at = message?.at ?? (layout.kind === 'wide' ? readerNode : undefined);
   return (
     <g className="moment-copies" aria-hidden="true">

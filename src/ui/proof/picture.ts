@@ -2,7 +2,10 @@ import type { ProofArrow, ProofBar, ProofShape } from '../../render/proof-layout
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
-  /** The operation's role in the proof. `misled` got the wrong reply: it must come both before and after `clash`. */
+  /**
+   * The operation's role in the proof of a violation. `misled` is the operation that got the wrong reply. It would have
+   * to come both before and after the `clash` operation, which is impossible.
+   */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }
 
@@ -10,7 +13,10 @@ export interface ProofDiagramModel extends ProofShape {
   readonly bars: readonly PictureBar[];
 }
 
-/** Two orderings that contradict each other, as indices into the proof's operations. */
+/**
+ * Two chains of ordering steps that contradict each other: `after` shows that one operation must follow another, and
+ * `before` that it must precede it. A step refers to operations by their index in the proof.
+ */
 interface Contradicting {
   readonly after: readonly Step[];
   readonly before: readonly Step[];
@@ -21,7 +27,10 @@ interface Step {
   readonly reader?: number;
 }
 
-/** Each operation's role in a proof, and the ordering arrows. `blame` indexes the one that revealed the violation. */
+/**
+ * For the diagram of a violation, returns each operation's role and the arrows that show which must come before which.
+ * `blame` is the index of the operation that revealed the violation.
+ */
 export function proofRoles(
   contradiction: Contradicting | null,
   blame: number,

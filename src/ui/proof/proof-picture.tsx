@@ -93,7 +93,10 @@ function Strips({ layout, picture, letter }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/** Marks the event from which the history can no longer be valid, whatever follows. */
+/**
+ * Draws a marker on the violation diagram at the first event after which no valid order of the operations exists,
+ * whatever happens later.
+ */
 function Since({ layout, picture }: Part) {
   const { since, top, height } = layout;
   if (!since) return null;

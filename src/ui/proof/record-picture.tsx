@@ -41,7 +41,8 @@ export function recordPicture(
         bar: {
           text: `${letter(place)}: ${operationNotation(records, operation)}`,
           note: noteOf(strings, partOf(place)),
-          // A history without timestamps gets the same interval for every operation, so all look concurrent.
+          // If the history has no timing (`at` is absent), every operation is drawn from 0 to 1, so that they all look
+          // concurrent.
           call: at?.call ?? 0,
           end: at?.end ?? 1,
           part: partOf(place),

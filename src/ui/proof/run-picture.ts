@@ -78,7 +78,10 @@ function barText({ bar }: ProofMessages, one: OperationRecord): string {
   }
 }
 
-/** Returns a function that ranks an event by time. On a tie, interventions come first, then history order. */
+/**
+ * Returns a function that gives an event's position in time order. At equal times, the interventions (`moments`) come
+ * first, and operations follow in history order.
+ */
 function positionsOf(
   operations: readonly OperationRecord[],
   moments: readonly number[],

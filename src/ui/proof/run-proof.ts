@@ -19,21 +19,24 @@ import { runPicture } from './run-picture.ts';
 
 export interface RunProof {
   readonly headline: string;
-  /** What the conflicting payments have in common, if there are more than two. Otherwise null. */
+  /** A sentence on what the conflicting payments have in common. Null unless more than two payments conflict. */
   readonly detail: string | null;
   readonly picture: ProofDiagramModel;
   /** The operations in the diagram, starting with the one that got the wrong reply. */
   readonly operations: readonly OperationRecord[];
   /**
-   * The two contradictory orders ("must come after …", "yet before it …"). Null if the violation is not about
-   * order.
+   * The two sentences that state the contradiction: the operation "must come after" another, "yet before it". Null if
+   * the violation is not about the order of operations.
    */
   readonly must: { readonly after: string; readonly before: string } | null;
   readonly cause: string;
   readonly fine: string | null;
 }
 
-/** `interventions` holds both the scenario's scripted faults and the user's. */
+/**
+ * Builds the explanation of a violation in a simulated run. `interventions` must include both the faults scripted in
+ * the scenario and those that the user injected.
+ */
 export function runProof(
   text: ProofMessages,
   evidence: EvidenceContext,
@@ -65,7 +68,7 @@ export const runHeadline = (evidence: EvidenceContext, violation: FoundViolation
   violationText(evidence, simplify(evidence, violation).told).headline;
 
 interface SimplifiedViolation {
-  /** The violation, with the most specific kind that its proof supports. */
+  /** The violation to show to the user. Its `kind` is narrowed to the most specific one that the proof supports. */
   readonly told: FoundViolation;
   readonly operations: readonly OperationRecord[];
   readonly contradiction: OrderCycle | null;
@@ -80,7 +83,10 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
   return { told: simplified, operations, contradiction };
 }
 
-/** Builds a violation's proof, first trying just the read, the write it missed and the version it saw. */
+/**
+ * Builds the proof of a violation. It first tries a short proof from three operations: the stale read, the write that
+ * it missed, and the write that it saw. If that fails, it explains the whole violation.
+ */
 function explained({ operations }: EvidenceContext, violation: FoundViolation): Explained {
   const { reader, missed } = violation.cause;
   const misled = operations.get(reader ?? -1);
@@ -91,8 +97,8 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
 }
 
 /**
- * Uses a proof to refine a generic `order` violation into `fork`, `stale` or `backwards`, which the online checker
- * cannot always do.
+ * Uses the proof's steps to turn a generic `order` violation into a more specific kind: `fork`, `stale` or `backwards`.
+ * The checker that runs during the simulation cannot always tell these apart.
  */
 function reclassify(
   violation: FoundViolation,

@@ -1,4 +1,7 @@
-/** Closes the panel and seeks to a violation's cause. Playback later resumes from where it was. */
+/**
+ * Closes the panel and moves playback to the moment that caused a violation. When playback later resumes, it continues
+ * from the position it had before.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
 import type { App } from '../../store/state/app.ts';
@@ -13,7 +16,7 @@ export function showMoment(
   const { playing, slice, moment } = store.getState();
   const { missed, reader, at = violation.time } = violation.cause;
   actions.look(at);
-  // Zoom out so that the dropped message is visible wherever it is.
+  // Zoom out to the whole map, so that the message whose loss caused the violation is in view.
   screen.setState({ view: WHOLE });
   store.setState({
     panel: null,

@@ -32,7 +32,8 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // A blind write (one that reads nothing) could be ordered anywhere, so no reply is certainly valid.
+  // Give up if an operation that completed before the violating one is not a read-modify-write (`update`). A blind
+  // write could be ordered anywhere, so no reply would be certainly valid.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {

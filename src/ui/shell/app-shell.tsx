@@ -98,7 +98,10 @@ function SharedLinkSlot() {
 
 const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-card.tsx')).EndCard;
 
-/** Preloads the guided intro's closing screen during its repair step. If that fails, skips to free play. */
+/**
+ * Renders the guided intro's closing screen, which it starts loading a few steps early. If loading has failed when the
+ * intro reaches its end, the app goes straight to free play.
+ */
 function EndPlace() {
   const actions = useActions();
   const beat = useApp((state) => state.openingStep);

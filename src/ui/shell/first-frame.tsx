@@ -57,7 +57,8 @@ export function firstFrame(): string {
       ))}
     </div>
   );
-  // Deduplicate paths per map, because <use> may not render a path from an SVG that is not displayed.
+  // `sharePaths` replaces repeated SVG paths with <use> references. Apply it to each map separately, because a <use>
+  // may not render a path that is defined in a hidden SVG.
   return renderToStaticMarkup(<AppShell shell={shell} map={map} />)
     .split(/(?=<div class="map-place still")/)
     .map(sharePaths)

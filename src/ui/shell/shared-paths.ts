@@ -1,13 +1,19 @@
-/** Shrinks the prerendered markup by defining each repeated SVG path once and referencing it with <use>. */
+/**
+ * The minimum length, in characters, of an SVG path that is worth defining once and reusing with <use>. A shorter path
+ * takes less markup than the reference would.
+ */
 
-/** Minimum length of path data to share. Shorter paths are smaller than a reference. */
+/**
+ * A repeated SVG path is defined once and referenced only if its data has at least this many characters. For a shorter
+ * path, the reference would be longer than the path.
+ */
 const WORTH_SHARING = 60;
 const MAP = /<svg class="map-layer"[^>]*>/;
 const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
 /** Moves repeated paths in `markup` into its map's <defs>. `part` keeps ids unique across calls. */
 export function sharePaths(markup: string, part: number): string {
-  // Without a map there is no SVG to hold the path definitions.
+  // The shared path definitions are stored in the map's `<svg>`, so markup without a map is returned unchanged.
   if (!MAP.test(markup)) return markup;
   const times = new Map<string, number>();
   for (const [, , d = ''] of markup.matchAll(PATH)) times.set(d, (times.get(d) ?? 0) + 1);

@@ -235,7 +235,7 @@ function joinedText(words: Messages, state: CaptionState): string {
   if (rough) return free.rough;
   const why = whyViolated(words, state);
   if (why !== null) return why;
-  // In a locked run, do not prompt the viewer to intervene.
+  // If the sender of a shared link made the run read-only (`lock`), omit the sentence that invites the viewer to act.
   if (lock !== 'none') return free.joined;
   const isBusy = slice.phones.length === 0 || scenario.clients.some(({ workload }) => workload);
   return `${free.joined} ${isBusy ? free.cutOne : free.act}`;
@@ -248,7 +248,8 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
   const serial = serialLevelIn(mainService(state.scenario), currentMode(state));
-  // At consistency level SERIAL, lag cannot cause violations; only an injected bug can.
+  // This function explains violations caused by replication lag. At consistency level SERIAL, lag cannot cause one
+  // (only an injected bug can), so there is nothing to explain.
   if (serial === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';
@@ -260,7 +261,10 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   return raced ? free.race : free.lag;
 }
 
-/** Names the replica-less sites whose clients cannot reach their host. Null if there are none. */
+/**
+ * Returns a sentence naming the sites that have no replica of their own and whose clients are cut off from the host
+ * that they use. Null if there is no such site.
+ */
 export function strandedText(
   words: Messages,
   { scenario, slice }: Pick<CaptionState, 'scenario' | 'slice'>,
@@ -325,7 +329,10 @@ export function modeWithLevelsText(
     : rules[mode].term;
 }
 
-/** Names what is cut off: the matching predefined partition, or else every side but the majority or largest. */
+/**
+ * Returns a name for the part of the network that is cut off. It is the name of the matching predefined partition or,
+ * failing that, the names of all sides except the majority or largest one.
+ */
 export function cutOffName(words: Messages, state: CaptionState): string {
   const { slice, scenario } = state;
   const named = scenario.cuts.find(

@@ -27,7 +27,10 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
   return slice.operations.slice(from).filter(({ outcome }) => outcome !== null);
 }
 
-/** Rows of answered-request counts: one per partition side if no city can be split, else one per city. */
+/**
+ * Builds the rows of the table of answered requests. During a partition there is one row per side, provided that no
+ * partition in the scenario can split a city. Otherwise there is one row per city.
+ */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;
   const { groups } = slice;

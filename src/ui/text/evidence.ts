@@ -23,7 +23,10 @@ export function rivalsAmong(
   const payments = [...operations].filter(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
-  /** Flagged payments by the version they read. There may be several: all wallets share the initial id. */
+  /**
+   * The payments blamed for a violation, grouped by the id of the version that they read. One id can have several
+   * payments, because every wallet's initial version has the same id.
+   */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {
     const same = blamed.get(one.seen?.id);

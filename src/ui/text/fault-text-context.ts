@@ -29,7 +29,10 @@ export function faultTextContext(
   };
 }
 
-/** Names a client's location: `host`, or its home (`home`) if it uses its default host from another site. */
+/**
+ * Names the place where a client is. Normally that is `host`. If `host` is the client's default host but lies at
+ * another site than the client, it is the client's own home, and `home` is true.
+ */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,
   client: string,

@@ -57,7 +57,10 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** Title of the lagging-replicas chart. It says so if the chart covers several kinds of data. */
+/**
+ * The title of the chart of lagging replicas. If the service stores several kinds of data, the title adds that the
+ * chart covers all of them.
+ */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

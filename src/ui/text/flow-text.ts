@@ -129,7 +129,10 @@ export function callName(
   return of === undefined && isMoney ? `${verb} ${rupees(amount)}` : verb;
 }
 
-/** A call's effect. An undo is `done` if the step was undone or refused; a commit is `none` while on hold. */
+/**
+ * The effect to display for a call between services. An undo counts as `done` if its step was undone or refused. A
+ * commit (`settle`) counts as `none` while the money is still on hold.
+ */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
   if (act === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
@@ -151,7 +154,8 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // Mark for an unanswered call: once the caller stops retrying, show whether it took effect anyway.
+  // The status icon for a call whose reply is overdue: a check mark if the caller has stopped retrying and the call
+  // took effect anyway, and otherwise pending.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {
@@ -161,7 +165,10 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
   };
 }
 
-/** Map label for a message that belongs to an interactive client's operation. Undefined means use the default label. */
+/**
+ * Returns the text shown on the map beside a message of a multi-step payment that the user made. Returns undefined if
+ * the message should get the default label.
+ */
 export function flightLabel(
   speech: FlowWords,
   flight: FlightFrame,
@@ -174,7 +181,8 @@ export function flightLabel(
   )[flight.to];
   const call = trail?.calls.findLast((one) => one.service === service);
   if (call) return callName(speech, call);
-  // Show a placeholder for a call between services that the run summary does not include yet.
+  // This message is a call between services, but the run summary that would give its name has not arrived yet. Show a
+  // placeholder until it does.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
   return trail && trail.operation.outcome !== null ? speech.says.map.status : undefined;
 }

@@ -20,7 +20,8 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // `count` cannot be split by replica, so after filtering count one event per remaining replica.
+    // Some of this log line's replicas were filtered out. Its `count` of events cannot be split by replica, so assume
+    // one event for each replica that remains.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

@@ -93,7 +93,10 @@ export const isMultiReplicaEvent = ({ happening }: LogEvent): boolean =>
   MULTI_REPLICA_KINDS.has(happening.kind);
 export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.happening.kind];
 
-/** The repeat count to show beside a log line, or 1 if its sentence already covers every occurrence. */
+/**
+ * Returns how many times an event-log line occurred, for display beside it. Returns 1 if the line's text already covers
+ * every occurrence, e.g. by listing all affected replicas.
+ */
 export function repeatsOf({ count, all, happening }: LogEvent): number {
   return happening.kind === 'gathering' || count <= all.length ? 1 : count;
 }

@@ -37,7 +37,10 @@ export function nodesOf({ sites, hosts }: Scenario): Record<string, LonLat> {
   );
 }
 
-/** Maps each host without cables of its own to the node where its site's cables end. */
+/**
+ * When several hosts share a site, the site's cables are drawn to only one node. This maps each of the other hosts to
+ * that node.
+ */
 export function besideOf(
   { hosts }: Scenario,
   nodeAt: (site: string) => string,
@@ -51,7 +54,7 @@ export function isAtHome(id: string, [lon, lat]: LonLat): boolean {
   return home !== undefined && home[0] === lon && home[1] === lat;
 }
 
-/** True if the client has the same id and position as one of the guided intro's clients. */
+/** True if the built-in Mumbai map (`MUMBAI`) has a client with this id at exactly this position. */
 export function livesAsDrawn({ id, lon, lat }: ClientSettings): boolean {
   const at = MUMBAI.clients[id]?.at;
   return at !== undefined && at[0] === lon && at[1] === lat;

@@ -11,7 +11,8 @@ export function noticeText(words: Messages, notice: Notice): string {
   const number = (name: string): number => Number(parameters[name] ?? 0);
   const rerouted = { via: placeName(words, text('via')), extra: number('extra') };
   switch (key) {
-    // Fallback for when the intervention messages could not be loaded.
+    // The notices about interventions normally use lazy-loaded messages. These two generic texts are the fallback for
+    // when those messages could not be loaded.
     case 'handDone':
       return notices.notFetched;
     case 'handNothing':

@@ -91,7 +91,10 @@ export class SentenceParts {
     return this.line.operations.find((operation) => operation.id === parentOperation(id));
   }
 
-  /** Names an operation. Repeated operations by background clients get one collective name. */
+  /**
+   * Returns the name of operation `id` for a line of the event log. If the line merges several events and the operation
+   * is background traffic, returns a generic name for that traffic instead.
+   */
   what(id: OperationId, none: string = this.context.inside.feed.whose.unnamed): string {
     const record = this.record(id);
     if (!record) return none;

@@ -9,7 +9,7 @@ export interface Ticket {
   readonly mark: MarkKind;
   readonly head: string;
   readonly tail: string;
-  /** Names the replica that refused the request, or null if none did. */
+  /** Text that names the replica that refused the request, in a full and a short form. Null if no replica refused it. */
   readonly more: { readonly full: string; readonly short: string } | null;
 }
 
@@ -33,7 +33,8 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A `service:key` list only records payments forwarded to another service, so it has no balance.
+  // A key named `service:key` whose value is a list is only a record of payments forwarded to another service, so its
+  // reply holds no balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
@@ -70,7 +71,10 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
 });
 
-/** Result text for an operation sent to `host`. `shown` is the client's last non-numeric value, if any. */
+/**
+ * Builds the result text that a client shows for an operation sent to `host`. `shown` is the last value that the client
+ * saw, if that value is not a plain number.
+ */
 export function ticketText(
   words: Messages,
   operation: OperationRecord,
@@ -100,7 +104,8 @@ export function ticketText(
       );
     case 'ok':
       if (pays) {
-        // For a text value, do not show the character count as a balance.
+        // If the key holds text (shown as `lines`), `balance` is only its character count, so do not show it as money
+        // left.
         const isCounted = balance !== null && shown?.as !== 'lines';
         const left = isCounted ? text.left({ left: balance }) : '';
         return ticket('paid', text.paid, itemText(words, operation) ?? left);

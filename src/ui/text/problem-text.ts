@@ -68,7 +68,10 @@ function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
   return name === 'at' ? 'place' : name === 'count' ? 'count' : 'text';
 }
 
-/** Names a field for an error message, by its list item and label. Falls back to the item or the path. */
+/**
+ * Returns a readable name for the scenario field at `path`, for use in an error message. It combines the item (a link,
+ * say) with the field's label in the editor, and falls back to the item alone or to the raw path.
+ */
 function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
   const { says: editorText } = context;
   if (Object.hasOwn(editorText.sections, path)) {

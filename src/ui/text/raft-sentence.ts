@@ -35,7 +35,8 @@ export function raftSentence(
         other: parts.replica(happening.to),
       });
     case 'appended': {
-      // Negative ids mark data carried over by a mode switch, which no client wrote.
+      // The second argument describes a log entry that no client wrote. A negative id marks data carried over by a mode
+      // switch; any other such entry is a leader's no-op.
       const what = parts.what(happening.id, happening.id < 0 ? whose.brought : whose.noOp);
       return text.appended({ place, what, index: happening.index });
     }

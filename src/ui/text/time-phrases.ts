@@ -77,7 +77,8 @@ export function branchDisplayName(
   const { run } = branch;
   const { system } = runDifference(onScreen, run);
   const difference = interventionDifference(context, onScreen, branch);
-  // Append the differing interventions, since several branches may share the same mode.
+  // `also` extends a branch's name with how its interventions differ from the current run's. A name such as the mode
+  // alone could fit several branches.
   const also = (name: string): string => (difference === null ? name : `${name} · ${difference}`);
   switch (system) {
     case 'scenario':
@@ -120,8 +121,9 @@ export function branchDisplayNames(
 }
 
 /**
- * Describes how a branch's interventions differ most from `onScreen`'s, or null. Faults and repairs rank above client
- * requests, and larger time shifts above smaller.
+ * Describes the most notable difference between a branch's interventions and those of the run on screen, or returns
+ * null if there is none. Faults and repairs matter more than client requests, and large time shifts more than small
+ * ones.
  */
 function interventionDifference(
   context: TimelineTextContext,
@@ -135,7 +137,8 @@ function interventionDifference(
       (intervention.kind === 'invoke') === asked;
     const more = there.filter(counts);
     if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
-    // Ignore interventions later than the branch's end; it never reached them.
+    // `less` lists the interventions that the run on screen has and the other branch lacks. Those after the branch's
+    // end (`until`) are ignored, because the branch never reached that time.
     const less = here.filter((intervention) => intervention.at <= until && counts(intervention));
     if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
     const [far] = moved

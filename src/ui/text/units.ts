@@ -4,7 +4,7 @@ import { shortTime } from '../../i18n/format.ts';
 export type DisplayUnit = 'ms' | 's' | 'kB' | 'percent' | 'none';
 
 const IN_FILE = { ms: 1000, s: 1_000_000, kB: 1000 } as const;
-/** Fractions are rounded to six decimals. */
+/** The factor used to round a fraction, such as a loss rate, to six decimal places. */
 const SHARES = 1_000_000;
 
 const UNITS: Readonly<Record<string, DisplayUnit>> = {

@@ -23,7 +23,10 @@ function isWanted({ scenario, slice }: State): boolean {
 
 const NO_TEXT = {};
 
-/** Returns null until the text has loaded, and in runs that do not need it. */
+/**
+ * Returns the lazy-loaded texts for multi-step payments, summed values, queues and multiple services. Returns null
+ * until they have loaded, and in runs that have none of these.
+ */
 export function useFlowWords() {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);

@@ -1,4 +1,7 @@
-/** Replica states for the map's labels, read from animation frames and rendered together with store updates. */
+/**
+ * A hook that gives the map's labels the replicas' states. The states come from animation frames, but are rendered in
+ * the same pass as updates of the store.
+ */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { App, ReplicaFrame } from '../../store/state/app.ts';

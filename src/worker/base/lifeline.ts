@@ -3,7 +3,10 @@
  * for that lock. Without Web Locks, only a timeout detects it.
  */
 
-/** Posted by a worker once it holds its lock. Hidden from the page's other message listeners. */
+/**
+ * The message that a worker posts once it holds its Web Lock, whose release later tells the page that the worker has
+ * died. The page's other message listeners never see this message.
+ */
 const HELD = 'held';
 
 /** Returns a random lock name, because lock names are shared by all tabs. */

@@ -1,4 +1,7 @@
-/** Creates all workers, because the CSP requires a Trusted Types policy for their build-time script URLs. */
+/**
+ * All web workers are created through this file, because the Content Security Policy requires their script URLs to pass
+ * through a Trusted Types policy.
+ */
 import { lifelineName, watchLifeline } from './lifeline.ts';
 
 /** The subset of Trusted Types used here; TypeScript's DOM library does not declare them yet. */

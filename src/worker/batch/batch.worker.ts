@@ -31,7 +31,8 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // A batch blocks the event loop, so first let this worker acquire its liveness lock (lifeline.ts).
+  // A batch blocks the event loop, so start it only once this worker holds the Web Lock by which the page detects its
+  // death (lifeline.ts). A dummy lock request, queued behind that one, does the waiting.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

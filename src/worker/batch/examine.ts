@@ -17,8 +17,8 @@ import type {
 /** Number of other random seeds on which the answer to a lesson's prediction question is rechecked. */
 const SEEDS = 20;
 /**
- * Total simulated microseconds for rechecking one prediction question, so a question with a long run gets fewer
- * seeds.
+ * A lesson's prediction question is rerun with other random seeds to see whether its answer changes. This caps the
+ * total simulated µs of those reruns, so a longer run gets fewer seeds.
  */
 const SEEDS_BUDGET = 1_200_000_000;
 

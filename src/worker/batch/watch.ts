@@ -9,7 +9,10 @@ export interface WatchQuestion extends TimedRun {
   readonly thresholds: Thresholds;
 }
 
-/** The interventions that `run` adds to the simulated run. Null if any lies in the time already simulated. */
+/**
+ * Returns the interventions that `run` has beyond those of the running simulation. Returns null if the runs differ in
+ * any other way, or if an added intervention is at a time already simulated.
+ */
 function addedTo({ simulation }: Watch, run: Run): Run['interventions'] | null {
   const { length } = simulation.run.interventions;
   const added = run.interventions.slice(length);

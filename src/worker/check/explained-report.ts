@@ -30,7 +30,10 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
   readonly rungs: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
 }
 
-/** Checks a run against each consistency model. The report omits operation values, which the page has. */
+/**
+ * Checks a run's history against each consistency model. The report leaves out the values that operations read and
+ * wrote, because the main thread already has them.
+ */
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
   { services }: Pick<Scenario, 'services'>,

@@ -63,10 +63,16 @@ export type CheckFailure = 'unreadable' | 'broke';
 export type FromJudge =
   | {
       readonly kind: 'judged';
-      /** Histories checked since the last message. Only a limited number is listed for each check result. */
+      /**
+       * The histories checked since the previous message. For each verdict, only a limited number of histories is sent
+       * in detail; `counts` includes them all.
+       */
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
-      /** Progress from 0 to 1: how much of the file is read, and how much of the current history is explained. */
+      /**
+       * Two progress fractions from 0 to 1. `read` is how much of the file has been read. `explained` is how much of
+       * the current history the checker has found a valid order for.
+       */
       readonly read: number;
       readonly explained: number;
     }

@@ -42,7 +42,10 @@ export class EngineClient {
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
   private channel: WorkerChannel | null = null;
-  /** Messages deferred until the next watchdog tick. Null while messages are posted immediately. */
+  /**
+   * Messages to the worker that are held back until the next call of `watch`. Null when messages are being posted
+   * immediately.
+   */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
   private runs = 0;
   private question = 0;
@@ -53,7 +56,10 @@ export class EngineClient {
   private loading = false;
   private readonly watchdog = new Watchdog();
   private spare: Float64Array | null = null;
-  /** Must receive every run summary, even for a replaced run, because each may be a delta on the previous one. */
+  /**
+   * Decodes the worker's run summaries. Each may be a delta from the previous one, so this must be given all of them,
+   * even those of a run that has since been replaced.
+   */
   private readonly slices = new SliceReceiver();
   private feed = new FeedReceiver();
   /** Unanswered queries about the current run, resent if the worker is replaced. */
@@ -131,7 +137,10 @@ export class EngineClient {
     this.post({ type: 'rest', runId: this.runId });
   }
 
-  /** Displays a prefetched run. If it is already drawn (`isShown`), defers worker messages to favour painting. */
+  /**
+   * Displays a run that was simulated in advance. If the page has already drawn it (`isShown`), messages to the worker
+   * are held back briefly, so that painting comes first.
+   */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
     this.dropBefore();
@@ -141,7 +150,10 @@ export class EngineClient {
     else this.askFrame(checkpoint.playhead, true);
   }
 
-  /** Requests the frame at `time`; false if a request is pending. `sought` (a seek) skips earlier frames. */
+  /**
+   * Asks the worker for the frame at `time`. Returns false if another request is still pending. With `sought` (a seek),
+   * the worker must send exactly that frame; otherwise it may send an earlier one.
+   */
   ask(time: Micros, sought: boolean): boolean {
     if (this.asking || this.intervening || !this.channel) return false;
     this.askFrame(time, sought);
@@ -201,7 +213,10 @@ export class EngineClient {
     if (before.inside !== watching.inside) this.postInspect(watching.inside);
   }
 
-  /** Watchdog tick for `elapsedMs` of visible time: flushes deferred messages and replaces a silent worker. */
+  /**
+   * Call on every animation frame with the real time that has passed. Sends any deferred messages, and replaces the
+   * worker if it has owed a reply for too long.
+   */
   watch(elapsedMs: number): void {
     const { unsent } = this;
     this.unsent = null;
@@ -308,7 +323,8 @@ export class EngineClient {
         this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // A resumed run may still deliver a frame that was requested before it was paused; ignore it.
+        // Ignore frames while the run is loading. If the run was just resumed, such a frame may answer a request made
+        // before the pause.
         if (this.loading) return;
         if (slice) this.listener.onSlice(slice);
         this.onFrameMessage(current, message);
@@ -350,7 +366,8 @@ export class EngineClient {
     const frontier = Math.max(current.checkpoint.frontier, frame.time);
     current.checkpoint = { ...current.checkpoint, playhead: frame.time, frontier };
     if (message.settled) this.hasShown();
-    // Drop log and inspector data that was in flight when its panel closed.
+    // Pass on event log data (`feed`) and inspector data (`inside`) only if their panel is still open. It may have
+    // closed while the message was in flight.
     if (message.feed && this.watching.feed) this.listener.onFeed(this.feed.unpack(message.feed));
     if (message.inside && this.watching.inside) this.listener.onInside(message.inside);
     this.listener.onFrame(frame, message.outlook, message.settled && !this.frameOvertaken);

@@ -1,4 +1,7 @@
-/** Applies each intervention only when its time comes, so that simulation clones contain no future ones. */
+/**
+ * Advances a simulation, handing it each intervention only just before that is due. A clone of the simulation therefore
+ * never contains future interventions.
+ */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

@@ -71,7 +71,10 @@ function historyPrefixOf(simulation: Simulation): HistoryPrefix {
   };
 }
 
-/** True if partition sides have served requests independently and the replicas have not converged since. */
+/**
+ * True if the replicas may have diverged: a partition let some side serve requests on its own, and it is still in place
+ * or the replicas have not converged since it healed.
+ */
 function isApart(simulation: Simulation): boolean {
   const { scenario, run, now, cuts } = simulation;
   const cut = scenario.fibres.flatMap(({ id }, fibre) => (cuts[fibre]! >= 0 ? [id] : []));

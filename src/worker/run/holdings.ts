@@ -1,4 +1,7 @@
-/** Extra data for the map: the values of other services, and each host's share of a summed value. */
+/**
+ * Computes extra values for the map to display: those stored by services other than the selected one, and each host's
+ * contribution to a value that is a sum of writes.
+ */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
@@ -80,8 +83,8 @@ function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
 }
 
 /**
- * Computes the map's extra data (`Holdings`). `asked` holds the operations on the service and keys being viewed
- * (`looked`).
+ * Computes the per-host details that the map shows, such as which writes each host lacks. `looked` is the service and
+ * key being viewed, and `asked` holds the operations on them.
  */
 export function holdingsOf(
   simulation: Simulation,

@@ -45,7 +45,10 @@ export class Horizon {
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /** Restarts recording at the simulation's current time, discarding the slow-down times recorded after it. */
+  /**
+   * Restarts the recording of the moments at which playback should slow down. Moments already recorded beyond the
+   * simulation's current time are discarded.
+   */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
     this.userMoments.dropAfter(now);
@@ -123,7 +126,10 @@ export class Horizon {
     return changed;
   }
 
-  /** Scans the history for new user operations. Called only after a planned request, to limit scans. */
+  /**
+   * Scans the history for new operations issued by the user. To avoid needless scans, it is called only when the time
+   * of a scheduled user request has just passed.
+   */
   private findOperations(simulation: Simulation): void {
     const { history } = simulation;
     for (; this.seenOperations < history.length; this.seenOperations++) {

@@ -9,12 +9,18 @@ interface Keyframe {
 
 const MAX_KEYFRAMES = 48;
 const MIN_KEYFRAMES = 6;
-/** Beyond this history size, drop one keyframe per `OPERATIONS_PER_CLONE` operations to offset their memory. */
+/**
+ * Once the history has more operations than this, fewer keyframes (simulation snapshots) are kept, to make up for its
+ * memory: one fewer for every further `OPERATIONS_PER_CLONE` operations.
+ */
 const LARGE_HISTORY = 90_000;
 const OPERATIONS_PER_CLONE = 5000;
 /** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
-/** Maximum share of simulation time spent cloning. Later copy-on-write triples the total cost. */
+/**
+ * The maximum fraction of simulation time to spend cloning the simulation for keyframes. The true cost is about three
+ * times this, because each clone causes copy-on-write copies later.
+ */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
 const SPACING_MAX = 20_000;
@@ -47,7 +53,10 @@ export class Keyframes {
     return (total.ms / Math.max(1, total.events)) * events;
   }
 
-  /** Adds a keyframe if `simulation` is far enough past the last one. Returns the wall time afterwards. */
+  /**
+   * Saves a snapshot (keyframe) of `simulation` if it has processed enough events since the last one. `beforeMs` is the
+   * wall-clock time at the call. Returns the wall-clock time when it is done.
+   */
   offer(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
     const last = this.keyframes.at(-1);
     if (!last || simulation.now <= last.time) return beforeMs;

@@ -1,4 +1,7 @@
-/** Starts the worker with Raft only, and queues messages while lazy-loading the full engine when needed. */
+/**
+ * Receives the messages sent to the worker. The worker starts with a small, Raft-only engine. When a message needs the
+ * full engine, messages are queued until that has loaded.
+ */
 import {
   composeSimulation,
   interventionNeedsFullEngine,
@@ -55,7 +58,8 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     try {
       fullEngine = await ports.loadFullEngine();
     } catch {
-      // Ignore the error. A run that needs the engine will retry and report it.
+      // This load is only a prefetch, so ignore a failure. A run that needs the full engine will load it again and
+      // report the error.
     }
   };
 
@@ -75,7 +79,8 @@ const breaksSomething = (message: ToWorker): boolean =>
 
 function needsMore(message: ToWorker): boolean {
   if (message.type === 'load') {
-    // Also check undone interventions, because they may be redone.
+    // An undone intervention can be redone, so the full engine must be loaded if any of those needs it, just as if the
+    // run itself does.
     return (
       message.checkpoint.undone.flat().some(interventionNeedsFullEngine) ||
       needsFullEngine(message.checkpoint.run)
@@ -85,8 +90,8 @@ function needsMore(message: ToWorker): boolean {
 }
 
 /**
- * True if a run needs the full engine. Errors are swallowed here; they recur and are reported when the run is
- * hosted.
+ * True if the run needs more than the small Raft-only engine. An error is ignored here, because it will be thrown
+ * again, and reported, when the worker starts the run.
  */
 function needsFullEngine(run: Run): boolean {
   try {

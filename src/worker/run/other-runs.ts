@@ -1,4 +1,7 @@
-/** Caches simulations of other strategies or modes for comparison metrics. They restart on rewind. */
+/**
+ * Some metrics compare the current run with the same run under another strategy or mode. This file caches those other
+ * simulations, and restarts them when the user rewinds.
+ */
 import type { Simulation } from '../../engine/index.ts';
 import {
   isObserved,
@@ -15,7 +18,10 @@ type Measurement = Parameters<OtherRuns>[0];
 export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
-  /** Brings the comparison runs that `readings` need up to `simulation`'s time, and drops unneeded ones. */
+  /**
+   * Some metrics (`readings`) are measured on the same run under another mode or strategy. This advances those other
+   * runs to the time of `simulation`, and drops any that are no longer needed.
+   */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();
     const keyOf = (one: Measurement): string => JSON.stringify(otherRun(one, simulation));

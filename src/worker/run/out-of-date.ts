@@ -12,7 +12,8 @@ import type { Focus } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
 /**
- * Returns for how long `known`, the client's last seen value, has lacked an acknowledged write. Null if it is current.
+ * Returns how long `known`, the value that a client last saw, has been out of date, meaning that it lacks an
+ * acknowledged write. Returns null if it is still up to date.
  */
 export function outOfDate(
   simulation: Simulation,
@@ -26,7 +27,10 @@ export function outOfDate(
   return since === null ? null : simulation.now - Math.min(simulation.now, Math.max(since, seenAt));
 }
 
-/** For a CRDT: the finish time of the first acknowledged update that `known` lacks, or null. */
+/**
+ * Returns the finish time of the first acknowledged update that the CRDT value `known` has not merged, or null if it
+ * has merged them all.
+ */
 function notMergedSince(
   simulation: Simulation,
   { service, key }: Pick<Focus, 'service' | 'key'>,
@@ -43,13 +47,17 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Skip a replica if `known` covers its last update: earlier ones may have cancelled out (add, remove).
+    // Ignore a replica's updates if the client's value (`known`) includes the last of them. Testing the earlier ones
+    // could mislead, since they may have cancelled out, as an add and a remove do.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
 }
 
-/** Binary search for the first missed item. Replica state only grows, so all later ones are missed too. */
+/**
+ * Finds by binary search the first update for which `isMissed` is true. This works because each update includes the
+ * earlier ones, so once one is missed, all later ones are missed too.
+ */
 function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
   let [from, to] = [0, all.length - 1];
   while (from < to) {

@@ -20,7 +20,10 @@ import { livingVersions, missedBy } from './versions.ts';
  * reproducible.
  */
 export const CROSS_STAYS: Micros = 1_500_000;
-/** Shorter display time for the cross marking a dropped background message, so crosses do not pile up. */
+/**
+ * How long a cross stays on the map where a background message, such as a heartbeat, was dropped. It is shorter than
+ * for other messages, so that crosses do not pile up.
+ */
 const BACKGROUND_CROSS_STAYS: Micros = 300_000;
 
 export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
@@ -38,7 +41,10 @@ export function servesUserOperation(
   return flight.serves !== 0 && userOps.has(flight.serves);
 }
 
-/** Message kinds that carry the operation's own reply, as opposed to replication and its acks. */
+/**
+ * The kinds of message that carry the reply to a client's operation. Replication messages and their acknowledgements
+ * are not among them.
+ */
 const OWN_KINDS: ReadonlySet<string> = new Set(['reply', 'forward-reply', 'not-leader']);
 
 function weightOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>): Weight {
@@ -87,7 +93,8 @@ function flightFrame(
   { now, replicas }: Simulation,
   userOps: ReadonlyMap<OperationId, unknown>,
 ): FlightFrame | null {
-  // A lost message waiting for retransmission is not drawn.
+  // A `sentAt` in the future means that the message was lost and is waiting to be retransmitted. Do not draw it until
+  // then.
   if (flight.sentAt > now) return null;
   const weight = weightOf(flight, userOps);
   const { death } = flight;
@@ -128,7 +135,10 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
   return result;
 }
 
-/** CRDT updates are always in flight, so a replica is stale only if it lacks one from across a partition. */
+/**
+ * Returns a test of whether a replica's CRDT value is stale. Some updates are always in flight, so a replica counts as
+ * stale only if it lacks an update that is held on another side of a partition.
+ */
 function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);
   if (cut.length === 0) return () => false;

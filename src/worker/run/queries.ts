@@ -14,9 +14,12 @@ import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.t
 
 /** How far beyond the furthest time played to search for the next event. */
 const SEARCHED: Micros = 60_000_000;
-/** Simulated time between checks while searching for the next event. */
+/**
+ * To find the next event to step to, the search simulates ahead in chunks of this length and looks for an event after
+ * each chunk.
+ */
 const LOOK_EVERY: Micros = 250_000;
-/** Wall time after which simulating the compared run yields. */
+/** How many ms of real time the worker spends simulating a branch for comparison before it yields to other work. */
 const HALT_MS = 4;
 
 type Report = (found: RunQueryResult) => void;
@@ -40,7 +43,10 @@ export class QueryRunner {
   private readonly report: Report;
   /** At most one job per kind: a newer query replaces the previous one. */
   private readonly jobs = new Map<RunQuery['kind'], Job>();
-  /** The branch compared last, cached because the next query is likely about it at another time. */
+  /**
+   * The timeline branch that was last compared with the current run. Its simulation is kept, because the next query is
+   * likely to ask about the same branch at another time.
+   */
   private other: { readonly branch: number; readonly host: RunHost } | null = null;
   /** Cached event times for the timeline's histogram, which is requested repeatedly during playback. */
   private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
@@ -97,7 +103,8 @@ export class QueryRunner {
 
   private mark({ kind, edges }: Of<'marks'>): void {
     const { ahead, checkpoint } = this.host;
-    // Start over if the run changed or is being resimulated from an earlier time.
+    // Discard the events collected for the timeline if the run has changed, or if the simulation has gone back to an
+    // earlier time.
     if (this.marked?.run !== checkpoint.run || ahead.now < this.marked.until) {
       this.marked = { run: checkpoint.run, steps: new StepKeeper(), until: 0 };
     }
@@ -148,7 +155,10 @@ export class QueryRunner {
     this.end(query, by === 'narrated' ? yield* this.rest(from, scout) : null);
   }
 
-  /** Returns the first time, from `from` on, at which the replicas hold the same versions as in `scout`. */
+  /**
+   * Finds when the replicas stopped changing. Replays the run starting at the time `from`, and returns the first time
+   * at which they hold the same versions as in `scout`, a simulation that is further ahead.
+   */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);
     const last = versionsIn(scout);
@@ -172,7 +182,10 @@ export class QueryRunner {
     this.report({ kind, question, by, direction, at, lines, end: null });
   }
 
-  /** Reports that the search found no further event. `end` is the time at which presenter view should stop, or null. */
+  /**
+   * Reports that the search for the next or previous event found none. `end` is the time at which presenter view should
+   * stop instead, or null.
+   */
   private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
     this.report({ kind, question, by, direction, at: null, lines: [], end });
   }
@@ -180,7 +193,8 @@ export class QueryRunner {
   private *differ({ kind, branch, run, time }: Of<'differ'>): Work {
     if (this.other?.branch !== branch) {
       const checkpoint = checkpointOf(run, time);
-      // Use the full engine: the branch may need more of it than the displayed run does.
+      // Simulate the compared branch with the full engine. It may use features that the smaller Raft-only engine lacks,
+      // even if the displayed run does not.
       this.other = { branch, host: new RunHost(checkpoint, { ...this.ports, createSimulation }) };
     }
     const { host } = this.other;

@@ -23,7 +23,8 @@ export function refusingIn(
   const refusing: Record<string, 'all' | 'writes'> = {};
   for (const { state, host, service: own } of simulation.replicas)
     if (own === index && ruleOf(state)?.refuse) refusing[scenario.hosts[host]!.id] = 'all';
-  // Predict no refusals if a bug is injected, since the protocol may then reply without a quorum.
+  // The code below predicts which replicas must refuse requests for lack of a quorum. Skip it if all replicas are
+  // running and connected, or if an injected bug may let the protocol reply without a quorum.
   if ((groups.length < 2 && silent.size === 0) || enabledBugs(scenario).length > 0)
     return Object.keys(refusing).length > 0 ? { refusing } : {};
   for (const { hosts } of groups) {

@@ -7,8 +7,8 @@ import type { ReplicationRole, RunSummary } from '../shared/slice-types.ts';
 const LAG_STEP = 100_000;
 
 /**
- * Each host's role and replication lag, if the displayed service has a leader and non-voting replicas, or had a forced
- * failover.
+ * Returns each host's role and replication lag. The result is empty unless the displayed service is leader-based and
+ * either has non-voting replicas or has had a forced failover.
  */
 export function replicationOf(
   simulation: Simulation,

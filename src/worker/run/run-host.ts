@@ -44,15 +44,26 @@ export interface HostPorts {
   readonly wallMs: () => number;
 }
 
-/** Step size of the look-ahead simulation: shorter than any network hop, so that no message is missed. */
+/**
+ * The worker simulates ahead of the playhead in steps of this size. A step is shorter than any network hop, so every
+ * message is seen in flight at least once.
+ */
 export const STRIDE: Micros = 5_000;
-/** Simulated time ahead of the playhead that is computed at full priority, in case playback speeds up. */
+/**
+ * The worker simulates this far ahead of the playhead at full priority, so that frames are ready if playback speeds up.
+ */
 const SOON: Micros = 1_000_000;
-/** Fraction of the time budget for simulating beyond SOON, since frames and compared runs need the CPU more. */
+/**
+ * Fraction of the worker's time budget spent on simulating far ahead of the playhead (beyond `SOON`). It is small
+ * because rendering and side-by-side runs need the CPU more.
+ */
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
-/** Re-clone the displayed simulation after this many new operations, to share history memory with keyframes. */
+/**
+ * Each time the history grows by this many operations, the displayed simulation is cloned afresh from a keyframe (a
+ * saved snapshot), so that the two share the history's memory.
+ */
 const WORTH_SHARING = 5000;
 
 export class RunHost {
@@ -65,7 +76,10 @@ export class RunHost {
   private begunAt: Micros;
   private playhead: Micros;
   private shown: Simulation;
-  /** Operation count of the keyframe that the displayed simulation (`shown`) was last cloned from. */
+  /**
+   * The number of operation records that the displayed simulation (`shown`) shares in memory with the saved snapshot
+   * (keyframe) from which it was last cloned.
+   */
   private shared = 0;
   private scout: Simulation;
   private keyframes: Keyframes;
@@ -78,7 +92,7 @@ export class RunHost {
   /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;
 
-  /** Throws what `createSimulation` throws for a run that cannot be simulated. */
+  /** Throws if the checkpoint's run cannot be simulated. The error is the one that `createSimulation` throws. */
   constructor(checkpoint: RunCheckpoint, ports: HostPorts) {
     this.ports = ports;
     this.run = checkpoint.run;
@@ -134,7 +148,8 @@ export class RunHost {
   /** Simulates ahead for about `budgetMs` at most. Returns false if the rest can wait for the next frame. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Always simulate at least up to the furthest time played, wherever the playhead is.
+    // Simulating up to `soon` is urgent. It is never less than `frontier`, the furthest time played so far, even if the
+    // user has moved the playhead back.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -226,7 +241,10 @@ export class RunHost {
     return this.intervene(time, ...repairInterventions(this.shown));
   }
 
-  /** Undoes the last intervention, staying at `time`. If it had forked the run, returns to the previous branch. */
+  /**
+   * Undoes the last intervention and keeps the playback position at `time`. If that intervention had started a new
+   * branch of the run, returns to the previous branch.
+   */
   undo(time: Micros): InterventionResult {
     const group = lastUndoGroup(this.run.interventions);
     const [first] = group;
@@ -281,7 +299,8 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // The run has a new listener, so reset what was sent to and requested by the previous one.
+    // Another client of the worker is taking over this run. Forget which summaries were sent to the previous client,
+    // and which key and panels it had asked for.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -296,7 +315,10 @@ export class RunHost {
     );
   }
 
-  /** Resimulates with the full engine if the run began on the Raft-only one. The results are identical. */
+  /**
+   * A run may start on a smaller engine that has only Raft. If `interventions` need the full engine, this simulates the
+   * run again on that one, which gives identical results.
+   */
   private useEngineFor(interventions: readonly UntimedIntervention[]): void {
     if (this.shown.whole || !interventions.some(interventionNeedsFullEngine)) return;
     const { now } = this.shown;
@@ -307,7 +329,10 @@ export class RunHost {
     this.restartHorizon();
   }
 
-  /** Switches to `interventions`, which match the current ones up to `same`, and discards later simulation. */
+  /**
+   * Replaces the run's interventions with `interventions`. The two lists agree up to the time `same`, so only what was
+   * simulated after that time is discarded.
+   */
   private replayed(
     interventions: Run['interventions'],
     same: Micros,
@@ -331,7 +356,8 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // When the look-ahead simulation reaches the requested time, clone it rather than resimulating from a keyframe.
+    // The look-ahead simulation (`scout`) has just reached the playhead, so display a clone of it. That is cheaper than
+    // simulating up to the playhead a second time.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -371,7 +397,8 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // Re-clone from a keyframe periodically, so that the history's memory is shared instead of duplicated.
+    // A clone shares its operation history with its keyframe, but operations simulated later are stored twice. So clone
+    // again once the keyframe has gained `WORTH_SHARING` operations, to save memory.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

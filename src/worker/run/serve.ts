@@ -24,7 +24,7 @@ export interface ServePorts {
   readonly studies: (then: (kind: typeof QueryRunner | null) => void) => void;
 }
 
-/** Wall time for one slice of simulating ahead. */
+/** How long, in real milliseconds, the worker simulates ahead of the playhead in one go. */
 const SLICE_MS = 8;
 /** Wall time spent catching up to a requested frame before replying. */
 const FRAME_MS = 8;
@@ -39,7 +39,10 @@ interface HostedRun {
   readonly feed: FeedSender;
   /** Answers the timeline's queries. Created when the first query arrives. */
   scholar?: QueryRunner;
-  /** Wall time at which a long seek began or last sent metrics. Undefined if none is in progress. */
+  /**
+   * The wall-clock time of the last progress report during a long seek, or of the seek's start if there has been no
+   * report yet. Undefined when no seek is in progress.
+   */
   progressMs?: number | undefined;
 }
 

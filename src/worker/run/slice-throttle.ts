@@ -1,6 +1,6 @@
 /**
- * Throttles run summaries to five a second. One is sent if its content changed, or after a second to refresh the
- * trace hash.
+ * Limits the worker to at most five run summaries a second. A summary is sent when its content has changed, and
+ * otherwise once a second, to keep the trace hash up to date.
  */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
@@ -10,10 +10,16 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** For a long history, the interval between run summaries is 1 ms per this many operations. */
+/**
+ * Summaries of a run are sent less often as its history grows: the interval in ms is the number of operations divided
+ * by this value, within fixed bounds.
+ */
 const OPERATIONS_PER_MS = 60;
 
-/** Milliseconds between run summaries. It grows with the history if each summary must rescan all of it. */
+/**
+ * The milliseconds to wait between two run summaries sent to the page. If only some keys are measured (`measuredPart`),
+ * each summary rescans the history, so the wait grows with its length.
+ */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
   return wanted > SLICE_EVERY_MS && measuredPart(scenario) ? wanted : SLICE_EVERY_MS;
@@ -43,7 +49,8 @@ export class SliceThrottle {
     const slice = takeSlice(shown, run, scenario);
     const nextKey = sliceKey(slice);
     this.checkedMs = wallMs;
-    // Skip an unchanged summary during playback. When paused (`frameAt === now`), send it for exact counts.
+    // Do not resend a summary whose key is unchanged, unless a refresh is due. The exception is paused playback
+    // (`frameAt === now`), where it is always sent so that the displayed counts are exact.
     if (nextKey === key && frameAt !== now && wallMs - sentMs < REFRESH_EVERY_MS) return null;
     this.checkedAt = now;
     this.key = nextKey;

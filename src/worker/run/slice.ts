@@ -78,7 +78,10 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   return signs.some((shown) => shown !== null) ? signs : null;
 }
 
-/** What a read at each replica would return. Ages are in whole seconds, so heartbeats do not change them. */
+/**
+ * Predicts what a read at each replica would return now. The data's age is rounded down to whole seconds, so that the
+ * result does not change with every heartbeat.
+ */
 function looksOf(
   simulation: Simulation,
   { service, key, isBoard, settings }: Focus,
@@ -161,11 +164,15 @@ const VOLATILE_FIELDS = [
   'outOfDateBy',
 ];
 
-/** Returns a key for change detection: summaries with equal keys show the same thing. */
+/**
+ * Serialises a run summary so that changes can be detected: two summaries that give the same string look the same on
+ * screen.
+ */
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // List lengths suffice to detect changes, since an operation that finishes also changes `rest.meters`.
+  // The lengths of these lists are enough to detect a change. When an operation finishes, no length changes, but the
+  // metrics in `rest.meters` do.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

@@ -1,9 +1,15 @@
-/** Derives version ancestry from the version that each update read (`seen`). Used only for staleness markers. */
+/**
+ * Works out which versions descend from which, using the version that each update read (`seen`). This is used only to
+ * mark values as stale in the UI.
+ */
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
 import { INITIAL } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 
-/** Incremental scan state of a history: all operations before `from` are finished and processed. */
+/**
+ * Remembers how far a history has been scanned, so that the next scan can resume there. All operations before index
+ * `from` have finished and been processed.
+ */
 interface Known {
   from: number;
   /** For each key, the last acknowledged write among the processed operations. */
@@ -48,7 +54,10 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   return [...living];
 }
 
-/** Returns the versions in `living` that are not ancestors of `version`. During a partition, both sides may lack some. */
+/**
+ * Returns the versions in `living` that `version` does not descend from, i.e. the writes that it has missed. During a
+ * partition, each side can miss writes of the other.
+ */
 export const missedBy = (
   simulation: Simulation,
   version: VersionId,
@@ -69,7 +78,8 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     // Stop once the chain is older than `ancestor`, to avoid walking a long run back to its start.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
     if (made.op.f === 'write') return followed(made, wanted);
-    // An unanswered update's base version is unknown, so assume it saw all writes acknowledged before it began.
+    // An update that got no reply does not tell which version it was applied to. Assume that it is a descendant of
+    // `ancestor` if that write finished before the update began.
     if (!made.seen) return followed(made, wanted);
     at = made.seen.id;
   }

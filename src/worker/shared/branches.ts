@@ -28,8 +28,8 @@ export function saveBranch(
 }
 
 /**
- * Returns the branch that was saved when the interventions `newest` forked the run, or undefined if they caused no
- * fork.
+ * Intervening in the past forks the run, and the old timeline is saved as a branch. Returns the branch that was saved
+ * because of the interventions `newest`, or undefined if they caused no fork.
  */
 export function endedBy(
   newest: readonly Intervention[],
@@ -38,7 +38,8 @@ export function endedBy(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // Undo also creates branches; exclude those that contain an undone intervention.
+  // Undo saves a branch too, and it could be mistaken for the one wanted here. Tell them apart by the undone
+  // interventions, which only a branch saved by undo contains.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (one) =>

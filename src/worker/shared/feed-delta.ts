@@ -23,7 +23,10 @@ export class FeedSender {
   }
 }
 
-/** The page's side of the delta encoding. Recreated for each run and each time the log is opened. */
+/**
+ * Rebuilds the event log on the main thread from the deltas that the worker sends. A new receiver is created for each
+ * run, and each time the user opens the log.
+ */
 export class FeedReceiver {
   private lines = new Map<number, LogEvent>();
 

@@ -16,7 +16,10 @@ export interface Focus {
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly kept: StoredValueKind;
-  /** True for a public display board, which shows what a read returns rather than what its replica stores. */
+  /**
+   * True if the key is shown as a public display board. The UI then displays the result of reading the key, instead of
+   * the value stored at a replica.
+   */
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
@@ -25,17 +28,23 @@ export interface Focus {
   /** True if the service runs multi-step transactions (`isFlow`) whose requests name a payee. */
   readonly isTransfer: boolean;
   /**
-   * True if clients reach the service only through multi-step transactions at other services, such as card
-   * terminals.
+   * True if clients never call this service directly. They send requests to other services (card terminals, for
+   * example), whose multi-step transactions then call this one.
    */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly addsUp: boolean;
   /** True if the value is checked for linearizability: it is neither a CRDT nor a log of changes. */
   readonly isRegister: boolean;
-  /** The money invariant to check: that none is created, or that the ledger agrees with the replies. */
+  /**
+   * Which check on money applies. `moneyCreated` checks that no money is created, and `reconciliation` that the account
+   * balances agree with what clients were told.
+   */
   readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
-  /** True if other services, such as card terminals, approve payments that this one reconciles later. */
+  /**
+   * True if other services, such as card terminals, approve payments on their own, which the service on screen
+   * reconciles later.
+   */
   readonly hasFrontServices: boolean;
 }
 
@@ -54,7 +63,10 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-/** The kind of value that each data type holds if its key has no unit. Unlisted types hold rupees. */
+/**
+ * Maps a data type to the kind of value that the UI shows for it when the key declares no unit. Types that are not
+ * listed are shown as rupees.
+ */
 const BARE: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
@@ -72,7 +84,7 @@ const AUDITS: Readonly<Record<string, Focus['audit']>> = {
   clearing: 'reconciliation',
 };
 
-/** Data types that store each change as a separate entry. */
+/** Matches the data types that store each change as a separate entry, and so are not plain registers. */
 const LOGGED = /^(account|payments|saga|two-phase|terminal|orders|clearing|flow)$/;
 
 /** Returns a key's settings by longest prefix match in `keys`, as the engine does. */
@@ -140,7 +152,10 @@ export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): 
 const areAllWallets = ({ services }: Scenario): boolean =>
   Object.values(services).every(({ keys }) => keys === undefined);
 
-/** Returns what the user can choose to view: for each service, one key per kind of value. */
+/**
+ * Returns the (service, key) pairs that the user can choose to display. Each service offers one key for each kind of
+ * value that it stores, such as rupees or likes.
+ */
 export const focusOptions = (scenario: Scenario): readonly Focus[] =>
   areAllWallets(scenario) || focusOf(scenario).isTransfer
     ? [focusOf(scenario)]
@@ -151,14 +166,18 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
     const seen = new Map<StoredValueKind, Focus>();
     for (const key of Object.keys(settings.initial)) {
       const option = focusFor(services, service, key);
-      // Card terminals and order books are shown with the service that stores their accounts, not separately.
+      // Do not offer card terminals or payment orders as views of their own. They only forward payments to another
+      // service, and are displayed together with that service's accounts.
       const isFrontEnd = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
       if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
     }
     return [...seen.values()];
   });
 
-/** True if a request goes to the service being viewed, directly or through a card terminal or order book. */
+/**
+ * True if a request sent to the service `asked` ends up at the service being viewed. It may go there directly, or
+ * through a front-end service such as a card terminal.
+ */
 const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
@@ -176,7 +195,10 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
   });
 }
 
-/** An interactive client's key: its own if that holds the displayed kind of value, else the displayed key. */
+/**
+ * The key that a user-controlled client acts on. It is the client's own key if that holds the same kind of value as the
+ * key being displayed, and otherwise the displayed key.
+ */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
   if (client.key === undefined || client.workload) return null;

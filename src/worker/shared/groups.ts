@@ -93,7 +93,10 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
   return { write: needOf(write), read: needOf(read), standIns };
 }
 
-/** Counts the voters among `hosts`. In joint consensus, uses the voter group further from a majority. */
+/**
+ * Counts how many voters are among `hosts` (`have`) and how many there are in all (`of`). During joint consensus there
+ * are two voter groups; the one in which `hosts` is further from a majority is used.
+ */
 export function votesOf(
   deciders: Group['deciders'],
   hosts: readonly string[],
@@ -127,7 +130,10 @@ interface Known {
   /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /** Returns whether each of these hosts can read and write, or null if that depends on a voter majority, as in Raft. */
+  /**
+   * Returns, for each of these hosts, whether it can serve reads and writes. Returns null if the protocol instead needs
+   * a majority of the voters, as Raft does.
+   */
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
@@ -149,7 +155,10 @@ export function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/** Whether each of `hosts` can read and write, when replicas refuse reads beyond a staleness bound. */
+/**
+ * Returns whether each of `hosts` can serve reads and writes, taking into account that a replica refuses reads once its
+ * data may be older than the staleness bound.
+ */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -200,12 +209,16 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Reverse first, so that on a tie the first side ranks smaller and keeps its pattern if the other splits.
+  // Sort from largest to smallest. Reversing first makes the first of two equal sides count as the smaller one, so it
+  // keeps its fill pattern if the other side later splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
 
-/** The partition sides under `cut`, smallest first. Without live state (`known`), uses initial settings. */
+/**
+ * Returns the sides of the partition, smallest first, when the links in `cut` are cut. `known` is the simulation's live
+ * state; without it, the scenario's initial settings are used.
+ */
 export function groupsOf(
   scenario: Scenario,
   cut: readonly string[],
@@ -214,14 +227,16 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // True if Raft's voters apply: live state (`known`) supplies them, or the mode uses a replicated log.
+  // True if majorities should be counted among Raft's voting members: either the simulation's live state (`known`) is
+  // given, or the mode uses a replicated log.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Omit what each side can do if there is no partition, or if a bug or another shard could falsify it.
+  // `silent` hides the statement of which requests each side can serve. It is hidden if there is no partition, or if an
+  // injected bug or a second shard could make the statement false.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

@@ -48,8 +48,8 @@ type RunRequest =
   /** Starts hosting a run. If `from` is given, that run is ended and its simulation reused where possible. */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
-   * Requests the frame at `time`, or the latest simulated one before it. With `sought` (a seek), only the exact frame
-   * is sent, after progress reports.
+   * Requests the frame at `time`. Normally, if the simulation has not got that far, the worker sends its latest frame.
+   * If `sought` is true (a seek), it instead sends progress reports and then the exact frame.
    */
   | {
       readonly type: 'frame';
@@ -70,7 +70,10 @@ type RunRequest =
       readonly question: number;
       readonly time: Micros;
     }
-  /** Replaces the run's interventions with another run's, unvalidated: in this mode some may have no effect. */
+  /**
+   * Replaces this run's interventions with those of another run. They are not validated, because some of them may have
+   * no effect in this run's mode.
+   */
   | {
       readonly type: 'adopt';
       readonly question: number;
@@ -103,7 +106,10 @@ export type RunQuery =
     }
   /** Cancels the pending search for the next or previous event. */
   | { readonly kind: 'no-step' }
-  /** Measures metrics at `time`. Each is a `Reading` as JSON; `{casesOf: reading}` lists what it counted. */
+  /**
+   * Asks for the values of metrics at `time`. Each string is a `Reading` (a metric definition) as JSON. Wrapped as
+   * `{casesOf: reading}`, it asks for the items that the metric counted instead.
+   */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run at `time` with a branch, given by its id and run. */
   | { readonly kind: 'differ'; readonly branch: number; readonly run: Run; readonly time: Micros };
@@ -122,7 +128,10 @@ export interface Stepped {
   readonly direction: 1 | -1;
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
-  /** If no event was found, where presenter view stops: the run's start, or when replica values settle. */
+  /**
+   * The time at which presenter view stops if no event was found: the run's start when stepping back, or the time when
+   * the replicas' values stop changing when stepping forward.
+   */
   readonly end: Micros | null;
 }
 
@@ -151,7 +160,10 @@ export interface Outlook {
   readonly userMessageInFlight: boolean;
   /** The next time at which automatic playback should slow down for an event, or null if none is known. */
   readonly nextMoment: Micros | null;
-  /** Like `nextMoment`, but only for events of the user's own operations. */
+  /**
+   * The next time at which playback should slow down for an event of one of the user's own operations, or null if none
+   * is known.
+   */
   readonly nextUserMoment: Micros | null;
 }
 
@@ -176,7 +188,7 @@ export type RunFailure = 'broke' | 'notFetched';
 
 /** The estimated cost for another worker to simulate the run up to the same time. */
 export interface Cost {
-  /** Estimated wall time in milliseconds. */
+  /** The estimated real time, in milliseconds, that another worker would need to simulate the run this far. */
   readonly ms: number;
   /** Number of operations in the history. Each takes about a kilobyte of memory. */
   readonly operations: number;
@@ -223,7 +235,7 @@ export interface OperationDifference {
 export interface ComparedRunState {
   readonly contradictions: number;
   readonly lost: number;
-  /** True if partitioned replicas have not converged yet, so that more writes may be lost. */
+  /** True if the replicas still disagree after a partition. More writes may be lost when they converge. */
   readonly apart: boolean;
   /**
    * Each replica's value in rupees for the displayed key, by replica index. Null if the key is absent or the
@@ -247,5 +259,8 @@ export interface Differences {
  */
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
 
-/** A `StepKind`, or `narrated`: the events that presenter view stops at (replies, faults, violations, interventions). */
+/**
+ * The kind of event to which a playback step jumps. `narrated` means any event that presenter view stops at: a reply, a
+ * fault, a violation or an intervention.
+ */
 export type Stride = StepKind | 'narrated';

@@ -26,7 +26,7 @@ export interface ShownPeriod extends NamedPeriod {
 
 export interface Metrics extends Pick<Measures, 'byPlace' | 'staleReads' | 'agree' | 'samples'> {
   readonly time: Micros;
-  /** All periods since the start. The last is the current one. */
+  /** The run so far, divided into periods of unchanged network connectivity. The last period is the current one. */
   readonly periods: readonly ShownPeriod[];
   readonly seconds: readonly SecondSummary[];
   readonly verdict: Verdict;

@@ -5,27 +5,38 @@
 import { unboxed } from '../../engine/index.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
 
-/** A record's non-numeric parts: its service, operation and reply. */
+/**
+ * A piece of an operation record that cannot be packed as plain numbers: its service name, its operation or its reply.
+ */
 type Part = string | Operation | Reply;
 type Item = readonly [number, OperationRecord];
 
 export interface Packed {
-  /** Number of templates sent in earlier batches. */
+  /** The number of templates (values shared by many records) that earlier batches have already sent. */
   readonly known: number;
   /** Parts that many records share, new in this batch. The receiver keeps them, and records refer to them by index. */
   readonly templates: readonly Part[];
-  /** Parts used by only one record, referenced as -1, -2, ... */
+  /**
+   * The sub-objects of operation records that only one record uses. `numbers` refers to them by negative index: -1 for
+   * the first, -2 for the second, and so on.
+   */
   readonly singles: readonly Part[];
   readonly numbers: Float64Array;
 }
 
 export const NUMBERS = 18;
 const ABSENT = NaN;
-/** Caps the memory spent on templates when parts do not repeat. */
+/**
+ * A template is a part of an operation record that is sent once and then shared. This limit on their number bounds
+ * memory use when parts rarely repeat.
+ */
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
-/** True if a reply holds only numbers. Other replies rarely repeat, so they are not templated. */
+/**
+ * True if the values in a reply are plain numbers. Such replies are packed as a shared template plus their numbers.
+ * Other replies rarely repeat, so they are sent whole.
+ */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 
@@ -37,7 +48,10 @@ function templateOf(reply: Reply): Reply {
 }
 
 export class Packer {
-  /** Template index by the part's JSON. */
+  /**
+   * The index of each template sent so far, keyed by its JSON. A template is a service name, operation or reply that
+   * many records share.
+   */
   private readonly indices = new Map<string, number>();
 
   pack(items: readonly Item[]): Packed {
@@ -86,7 +100,10 @@ export class Packer {
 export class Unpacker {
   private readonly templates: Part[] = [];
 
-  /** Must receive every batch from its packer, in order. A record's outcome is taken from its reply. */
+  /**
+   * Decodes one batch of operation records. It must be given every batch from the same `Packer`, in order. A record's
+   * `outcome` is restored from its reply.
+   */
   unpack({ known, templates: added, singles, numbers }: Packed): Item[] {
     const { templates } = this;
     templates.length = known;

@@ -48,7 +48,10 @@ export function applyListDelta<T>(
   return now;
 }
 
-/** The lists that both the worker and the page retain from the last run summary. */
+/**
+ * The lists in a run summary that are sent as deltas. The worker and the page both keep their last copy, so that only
+ * changed items need to be sent.
+ */
 type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seconds'>;
 
 const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [] };
@@ -62,7 +65,10 @@ export class SliceSender {
   private readonly packer = new Packer();
   private run: Run | undefined;
 
-  /** Encodes a summary as a delta. Pass the same `run` object only while its interventions are unchanged. */
+  /**
+   * Encodes a run summary as its difference from the last one sent. Passing the same `run` object as last time enables
+   * a cheaper comparison, so do that only if its interventions have not changed.
+   */
   pack(slice: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;
     this.run = run;

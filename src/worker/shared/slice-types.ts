@@ -28,7 +28,10 @@ import type { StockSales } from './sold.ts';
 export interface Branch {
   /** Assigned in order of creation, from 1. */
   readonly id: number;
-  /** The name that the user gave. If null, the branch is named by how it differs. */
+  /**
+   * The name that the user gave the branch. If null, the UI describes the branch by how it differs from the run on
+   * screen.
+   */
   readonly name: string | null;
   readonly run: Run;
   /** The playhead when the user left this branch. `shownUntil` is the furthest time played in it. */
@@ -104,23 +107,29 @@ export interface RunSummary extends Holdings {
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
   readonly stuckSince: Micros | null;
-  /** Availability over the whole run, by the CAP theorem's formal definitions. */
+  /** Availability over the whole run, under each of three formal definitions: total, sticky and majority availability. */
   readonly formal: Measures['formal'];
   /** The reads of the last ten seconds, and how many of them were fresh. */
   readonly freshness: Measures['freshness'];
-  /** The period since the replicas converged after the last repair, or since the start. */
+  /**
+   * Linearizability of the latest period of the run. The period begins at the start, at a mode switch, or when the
+   * replicas converged after a repair, whichever came last.
+   */
   readonly epoch: Measures['epoch'];
   readonly periods: readonly ShownPeriod[];
   readonly seconds: readonly SecondSummary[];
   /** For a stock counter (a CRDT), the amounts sold and available. Otherwise null. */
   readonly sold: StockSales | null;
-  /** Maps each cut link's id to the cut's position in per mille. */
+  /** Maps the id of each cut link to where it was cut, in thousandths of the link's length. */
   readonly cuts: Readonly<Record<string, number>>;
-  /** The time since which at least one link has been cut, or null if none is. */
+  /** The time at which the current period with at least one cut link began, or null if no link is cut now. */
   readonly cutSince: Micros | null;
   /** Each replica's non-numeric display value. Null if values are numbers, which come from the frame. */
   readonly signs: readonly (DisplayValue | null)[] | null;
-  /** Each replica's current read result and its age in seconds. Absent if the map shows stored values. */
+  /**
+   * For each replica: null if it would refuse a read now, and otherwise the staleness that it would report, rounded
+   * down to whole seconds. Absent if the map shows only stored values.
+   */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /**
    * Each host's role and replication lag. Undefined unless the service has non-voting replicas or had a forced
@@ -198,7 +207,10 @@ export interface ServiceInspection {
   readonly operations: ReadonlyMap<OperationId, OperationRecord>;
 }
 
-/** The map label of a host that coordinates transactions, or runs a service other than the displayed one. */
+/**
+ * The map label of a host that does not show the displayed service's value, because it coordinates transactions or runs
+ * a different service.
+ */
 export interface ServiceSign {
   readonly service: string;
   readonly key: Key;
@@ -213,8 +225,8 @@ export interface Holdings {
   /** By host, the sum of the acknowledged writes sent to it. Only for values that are sums of writes. */
   readonly contributions?: Readonly<Record<string, number>>;
   /**
-   * By host, the total amount of the acknowledged writes that it lacks. Hosts that lack only the last second's writes
-   * are omitted.
+   * For each host, the total amount of the acknowledged writes that it has not received. A host is omitted if it lacks
+   * only writes made in the last second.
    */
   readonly lacking?: Readonly<Record<string, number>>;
   /** By host, the keys that are below zero there. */

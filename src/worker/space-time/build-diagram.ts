@@ -69,7 +69,8 @@ function operationsOf({ askedBy }: Known, filter: DiagramFilter): OperationRecor
 
 function busyTimes(drawn: readonly Passage[], moments: readonly Micros[], until: Micros): Busy[] {
   const ways = drawn.map(({ flight: { sentAt, dueAt }, endedAt }): Busy => {
-    // Time that a message spends queued at a paused replica counts as idle on the diagram's time axis.
+    // A message counts as activity on the time axis only until it is due to arrive. Any further time that it spends
+    // waiting at a paused replica counts as idle.
     return [sentAt, Math.min(endedAt, Math.max(sentAt, dueAt), until)];
   });
   const known = moments.filter((at) => at >= 0 && at <= until);

@@ -18,7 +18,10 @@ export interface CausalHop {
   readonly taken: Spot | null;
 }
 
-/** For each process, its last event in the causal past, or its first in the causal future. */
+/**
+ * The boundary of an event's causal past or causal future. It maps each process to its last event in that past, or to
+ * its first event in that future.
+ */
 export type Cone = ReadonlyMap<Endpoint, Spot>;
 
 export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
@@ -26,7 +29,8 @@ export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): 
   const arrived = hops
     .filter(({ taken }) => taken !== null && taken.place <= spot.place)
     .toSorted((a, b) => b.taken!.place - a.taken!.place);
-  // Go through deliveries latest first, so that one pass finds every chain of messages into the past.
+  // Process the deliveries from latest to earliest. A single pass then follows every chain of messages backwards from
+  // the selected event.
   for (const hop of arrived) {
     if (!inPast(cone, hop)) continue;
     const known = cone.get(hop.from);
@@ -45,7 +49,10 @@ export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot)
   return cone;
 }
 
-/** True if the message was delivered within the causal past `cone`. */
+/**
+ * `cone` is the causal past of some event. True if this message's delivery lies in it, so that the message could have
+ * influenced that event.
+ */
 export const inPast = (cone: Cone, { to, taken }: CausalHop): boolean =>
   taken !== null && taken.place <= (cone.get(to)?.place ?? -1);
 

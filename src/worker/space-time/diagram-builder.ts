@@ -50,7 +50,10 @@ export class DiagramBuilder {
     }
   }
 
-  /** Simulates towards the filter's `until` for about `budgetMs`. Returns the time reached. */
+  /**
+   * Advances the simulation towards `until`, the end time of the diagram, for about `budgetMs` of real time. Returns
+   * the simulated time reached.
+   */
   approach({ until, span }: DiagramFilter, budgetMs: number): Micros {
     const { wallMs } = this.ports;
     if (!this.holds(until, span)) this.goFrom(Math.max(0, until - REACH));

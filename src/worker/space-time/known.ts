@@ -13,7 +13,7 @@ import { isAbout, focusOf } from '../shared/focus.ts';
 
 export interface Known {
   readonly until: Micros;
-  /** Every message that ended after this time is included. */
+  /** `passages` includes every message that was delivered or lost after this time. Earlier ones may be missing. */
   readonly since: Micros;
   /** Ordered by send time. */
   readonly passages: readonly Passage[];

@@ -12,7 +12,7 @@ type NamedTimer = Exclude<
   RaftTimer | DynamoTimer | PolicyTimer | NakamotoTimer | TendermintTimer,
   `${'operation' | 'paxos'}/${string}`
 >;
-/** The timers that every replica has permanently. Any other timer belongs to a single operation. */
+/** The timers that have fixed names. All other timers are named after the operation that they belong to. */
 const TIMERS: Readonly<Record<NamedTimer, true>> = {
   election: true,
   heartbeat: true,
@@ -104,7 +104,10 @@ function chainTo(known: Known, passage: Passage): Passage[] {
   return chain.toReversed();
 }
 
-/** Returns the operations and versions that a payload refers to, besides the one that the message serves. */
+/**
+ * Returns the ids of the operations and versions that a message's payload mentions, apart from the client operation for
+ * which the message was sent.
+ */
 function namedIn(payload: Payload): readonly OperationId[] {
   if ('version' in payload) return [payload.version.value.id];
   if ('proposal' in payload) return [payload.proposal.version?.value.id ?? 0];

@@ -87,7 +87,10 @@ export interface DiagramNote extends NoteName {
   readonly lit: Lit;
 }
 
-/** Where the selected item's causal past ends and its future begins on one row; null if not on that row. */
+/**
+ * For one row of the space-time diagram: the time at which the selected item's causal past ends, and the time at which
+ * its causal future begins. Each is null if it does not reach this row.
+ */
 export interface CausalRange {
   readonly line: number;
   readonly past: Micros | null;
@@ -107,7 +110,10 @@ export interface DiagramMessageDetails {
   readonly kind: 'message';
   readonly message: DiagramMessage;
   readonly payload: Payload;
-  /** The root cause of the message's causal chain, or null for an unknown timer. */
+  /**
+   * The event that started the chain of messages leading to this one. Null if that event was a timer that cannot be
+   * identified.
+   */
   readonly beginning: ChainOrigin | null;
   /** The messages that caused this one, oldest first. `earlier` counts older causes that are left out. */
   readonly chain: readonly DiagramMessage[];
@@ -125,7 +131,7 @@ export type MarkDetails =
 
 /** Counts of the messages in the diagram's time window that are not drawn, by reason. */
 export interface LeftOut {
-  /** Messages to or from clients without a row. */
+  /** The number of messages left out because they are to or from a client that has no row in the space-time diagram. */
   readonly people: number;
   /** Messages of a class that is filtered out. */
   readonly kinds: number;

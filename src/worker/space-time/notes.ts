@@ -88,7 +88,10 @@ function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boo
   return kinds.includes(kind) && (line === null || line === slot);
 }
 
-/** Protocol events that match the filter. `filter.folded` drops repeats, except for displayed clients. */
+/**
+ * Returns the protocol events that match the diagram's filter. If `filter.folded` is set, it drops quick repeats of an
+ * event on the same replica, unless they concern a displayed client's operation.
+ */
 export function chooseNotes(
   { notes, operation }: Known,
   filter: DiagramFilter,

@@ -13,12 +13,15 @@ export const AGAIN_WITHIN: Micros = 3_000_000;
 export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
-/** Whether a message is drawn, or why not. `not-asked`: outside the filter, so not counted as omitted. */
+/**
+ * Whether a message is drawn in the diagram and, if not, why. `not-asked` means that the user's filter excludes it, so
+ * it is not counted among the omitted messages.
+ */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
   readonly drawn: readonly Passage[];
-  /** The decision for each known message, in the same order. */
+  /** For each known message, in order: whether the diagram draws it, or else why not. */
   readonly answers: readonly Answer[];
 }
 
@@ -39,7 +42,10 @@ export function selectMessages({ passages }: Known, filter: DiagramFilter): Mess
   return { drawn, answers };
 }
 
-/** Restricts the messages to draw to those since `from`, at most MOST_DRAWN, and counts those omitted. */
+/**
+ * Selects the messages to draw: the latest `MOST_DRAWN` of those that ended at or after `from`. Also counts the omitted
+ * messages, by reason.
+ */
 export function selectionSince(
   { passages }: Known,
   { drawn, answers }: MessageSelection,
@@ -59,11 +65,17 @@ export function selectionSince(
 export const isOwn = ({ people }: DiagramFilter, operation: OperationId): boolean =>
   operation !== 0 && people.includes(clientOf(operation));
 
-/** Detects repeats by remembering the last message of each kind between each pair of endpoints. */
+/**
+ * Detects messages that merely repeat an earlier one. For each sender, receiver and kind of message, it remembers the
+ * last one to compare with.
+ */
 class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
-  /** Records a message; true if it repeats the previous one of its kind (within operation `own`, if not 0). */
+  /**
+   * Records a message, and returns true if it repeats the previous message of its kind between the same endpoints. If
+   * `own` is not 0, only messages of that operation are compared.
+   */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
     const alike = own === 0 ? kind : `${kind} ${own}`;
@@ -88,11 +100,15 @@ function answerTo({ flight }: Passage, filter: DiagramFilter): Answer {
   return kinds.includes(diagramClassOf(flight)) ? 'drawn' : 'kinds';
 }
 
-/** True if a message repeats the previous one. Heartbeats never do: a user who enables them wants to see all. */
+/**
+ * True if a message is a repeat of the previous one (`before`), so that the diagram may omit it. Heartbeats never count
+ * as repeats, because a user who turns them on wants to see them all.
+ */
 function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean): boolean {
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // For a displayed client (`own`), only a resent dropped message is a repeat, and never a request.
+  // `own` means that the message serves a client shown in the diagram. Such a message counts as a repeat only if the
+  // previous one was dropped, and a request never counts as one.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

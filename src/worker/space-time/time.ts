@@ -7,7 +7,10 @@ export const REACH: Micros = 60_000_000;
 export interface DiagramStretch {
   readonly from: Micros;
   readonly to: Micros;
-  /** Drawn width in microseconds; less than the duration if the interval is collapsed. */
+  /**
+   * How much of the time axis this interval takes up, in microseconds. It equals the interval's duration, unless the
+   * interval is idle and is drawn compressed.
+   */
   readonly width: Micros;
 }
 
@@ -16,7 +19,10 @@ export type Busy = readonly [from: Micros, to: Micros];
 /** Maximum drawn width of an idle period, as a fraction of the diagram's time axis. */
 const QUIET = 1 / 12;
 
-/** The busy and collapsed idle intervals, between `since` and `until`, that fill a diagram of width `span`. */
+/**
+ * Splits the time between `since` and `until` into the intervals of a diagram's time axis. Busy intervals are drawn to
+ * scale and long idle ones are shortened, so that the total width is at most `span`.
+ */
 export function stretchesOf(
   busy: readonly Busy[],
   until: Micros,
@@ -29,7 +35,8 @@ export function stretchesOf(
   /** Prepends an interval to the result, trimming its start if the diagram has too little room. */
   const add = (from: Micros, to: Micros, width: Micros): void => {
     if (to <= from || room <= 0) return;
-    // Divide last: `room / width` is inexact, and rounding it could lose a whole microsecond.
+    // Multiply before dividing. Computing `room / width` first would be inexact, and the rounding could then lose a
+    // whole microsecond.
     const begin = room < width ? to - Math.floor(((to - from) * room) / width) : from;
     stretches.push({ from: begin, to, width: Math.min(width, room) });
     room -= width;

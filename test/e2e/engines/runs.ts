@@ -20,7 +20,10 @@ const runOf = (scenario: Run['scenario'], mode?: Mode): Run => ({
 });
 
 const builtIn = BUILT_IN.flatMap((name) => MODES.map((mode) => runOf(name, mode)));
-/** These scenarios use several latency distributions, which exercise the engine's portable logarithm. */
+/**
+ * Scenarios from published experiments. Drawing from their latency distributions uses the engine's own logarithm, which
+ * must give the same result in every browser.
+ */
 const published = readdirSync(PUBLISHED).map((name) =>
   runOf(JSON.parse(readFileSync(new URL(name, PUBLISHED), 'utf8')) as Scenario),
 );

@@ -192,7 +192,10 @@ async function moveClient(user: UserDriver): Promise<void> {
   );
 }
 
-/** Moves a client to its current site again. The map's keyboard menu omits that site, so use the fault panel. */
+/**
+ * Moves a client to the site where it already is. A keyboard user must do this in the fault panel, because the map's
+ * keyboard menu leaves out the client's current site.
+ */
 async function repeatMove(user: UserDriver): Promise<void> {
   if (user.way !== 'keyboard') return moveClient(user);
   await user.part('phone');

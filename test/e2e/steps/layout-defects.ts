@@ -57,7 +57,10 @@ function findDefects(): string[] {
     if (one instanceof SVGElement) return false;
     return alphaOf(style.backgroundColor) > 0.5 || style.backgroundImage !== 'none';
   };
-  /** Returns the element that covers `one` at a point, null if none does, or undefined if `one` is not there. */
+  /**
+   * Returns the element that covers the element `one` at the point (x, y). Returns null if nothing covers it there, and
+   * undefined if `one` does not occupy that point.
+   */
   const coverAt = (one: Element, x: number, y: number): Element | null | undefined => {
     for (const at of document.elementsFromPoint(x, y)) {
       if (at === one || one.contains(at)) return null;
@@ -81,7 +84,8 @@ function findDefects(): string[] {
   const isAbove = (cover: Element, one: Element): boolean => {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
-    // The shared-link banner may cover content that the user can scroll into view.
+    // The banner of a shared link (`.lent-sent`) is allowed to cover content if the page scrolls, because the user can
+    // then scroll that content into view.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;
@@ -95,7 +99,10 @@ function findDefects(): string[] {
       position !== 'static' || transform !== 'none' || (containerType ?? 'normal') !== 'normal'
     );
   };
-  /** Clips a box to its ancestors and the viewport, and names what clips it. Null if it is just scrolled away. */
+  /**
+   * Returns the part of the box `whole` that the element's ancestors and the viewport leave visible, and the element
+   * that clips it (`by`). Returns null if the box is merely scrolled out of view.
+   */
   const clipped = (
     one: Element,
     whole: Box,
@@ -324,7 +331,8 @@ function findDefects(): string[] {
   };
   const checkControls = (): void => {
     const all = [...document.querySelectorAll(CONTROLS)].filter(
-      // Skip network links on the map: any point on the path is a target, so the bounding box is meaningless.
+      // Skip the cables on the map. A cable is clicked anywhere along its path, so its bounding box says nothing about
+      // its size as a target.
       (one) => isShown(one.closest('label') ?? one) && !one.closest('.map-cable, [inert]'),
     );
     const dialog = document.querySelector('dialog:modal');

@@ -82,7 +82,7 @@ describe('a partitioned card terminal', () => {
   });
 });
 
-describe('NEFT orders', () => {
+describe('payment orders by NEFT, India’s batched bank transfer', () => {
   function paid(kinds: Kinds = {}) {
     const run = started(threeCityScenario(neft(1000)), 1, kinds);
     const { act, pay, answers } = script(run);
@@ -143,7 +143,7 @@ describe('NEFT orders', () => {
       'a centre that pays at once',
       { clearing: { ...clearing, under: () => clearing.under!({ every: 50_000 }) } },
     ],
-  ])('behave differently with an injected bug: %s', (_, kinds) => {
+  ])('the results differ from the correct ones when this bug is injected: %s', (_, kinds) => {
     expect(paid(kinds)).not.toEqual(RIGHT);
   });
 });
@@ -164,7 +164,7 @@ test('a call is still retried after two of its attempts are rejected at the same
   expect(asked).toEqual([0, 1, 2, 3]);
 });
 
-describe('validation rejects a scenario and names the field', () => {
+describe('validation of wallet, card and NEFT settings names the invalid field', () => {
   const faultOf = (scenario: Scenario, path: string, value: string | number | boolean) => {
     const run = { scenario, seed: 1, interventions: [], engineRevision: ENGINE_REVISION };
     const resolved = resolveScenario({ ...run, settings: [{ path, value }] });
@@ -181,7 +181,7 @@ describe('validation rejects a scenario and names the field', () => {
     expect(faultOf(base, path, value)).toBe(path);
   });
 
-  test('for a terminal whose key is held by a clearing centre instead of an account', () => {
+  test('for a card terminal whose key belongs to a clearing centre, not to a bank account', () => {
     expect(faultOf(base, 'services.cards-a.keys.cards:one.limit', 0)).toBeNull();
     expect(faultOf(base, 'services.neft-a.keys.neft:one.kind', 'terminal')).toBe(
       'services.neft-a.initial.neft:one',

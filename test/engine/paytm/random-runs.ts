@@ -68,7 +68,7 @@ export const faultPlans = fc.record({
 });
 export type FaultPlan = typeof faultPlans extends fc.Arbitrary<infer One> ? One : never;
 
-/** The election timeout exceeds the slowest disk latency. */
+/** These election timeouts are longer than the slowest disk write in these runs. */
 const raft = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
 type Services = Record<string, ServiceSettings>;
@@ -84,7 +84,10 @@ export const wallet = (keys: Omit<KeySettings, 'kind'>, mode: 'ap' | 'cp' = 'ap'
   },
 });
 
-/** Services for one account replicated on three hosts, plus a front end (e.g. a card terminal) per city. */
+/**
+ * Builds the services of a bank with one account: a service replicated on three hosts that keeps the account, and in
+ * each city a front-end service, such as a card terminal.
+ */
 function bank(name: string, books: KeySettings, frontEnd: KeySettings, balance: number): Services {
   const key = `${name}:one`;
   const frontEnds = CITIES.map((host): [string, ServiceSettings] => [
@@ -137,7 +140,7 @@ export function started(scenario: Scenario, seed = 1, kinds: Kinds = {}): Simula
   return composeSimulation(run, resolved(run), parts, { measured: false });
 }
 
-/** Starts a run with the plan's faults, in which every client pays Rs 20 to 150 repeatedly until CALM. */
+/** Starts a run with the faults in `plan`. Every client keeps paying Rs 20 to 150 until the time `CALM`. */
 export function startWithFaults(
   plan: FaultPlan,
   services: Services,
@@ -166,7 +169,8 @@ export function startWithFaults(
     fibres: base.fibres.map((fibre) => ({ ...fibre, loss })),
     hosts: base.hosts.map((host) => (disk > 0 ? { ...host, disk: constant(ms(disk)) } : host)),
     clients: base.clients.map((client) => {
-      // Longer gaps for cards, because a terminal takes 2 s to decide.
+      // Card clients wait longer between payments (`gapMin` to `gapMax` ms), because a card terminal takes 2 s to
+      // decide on one.
       const [gapMin, gapMax] = client.service.startsWith('cards') ? [1500, 2800] : [200, 1200];
       const times = { gapMin: ms(gapMin), gapMax: ms(gapMax), start: 0, end: CALM };
       const pays = { keys: [client.key!], readShare: 0, payMin: 20, payMax: 150 };

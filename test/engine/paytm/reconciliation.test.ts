@@ -32,7 +32,10 @@ const SERVICE_SETUPS = {
   neft: neft(),
 };
 
-/** Money paid out but not covered by the balance, computed without the engine. NaN if replicas disagree. */
+/**
+ * The rupees of acknowledged payments minus the amount by which the balance fell (at most to zero). Computed
+ * independently of the engine's reconciliation. NaN if the replicas disagree on the balance.
+ */
 function difference(run: Simulation): number {
   const [[service, { initial }]] = Object.entries(run.scenario.services) as [
     [string, Simulation['scenario']['services'][string]],
@@ -52,7 +55,7 @@ const addsUp = (run: Simulation): boolean => {
 const kindsIn = new Set<string>();
 
 test.each(Object.entries(SERVICE_SETUPS))(
-  'the listed conflicts add up to the money paid out but not covered: %s',
+  'the reconciliation’s conflicts add up to the acknowledged payments that no debit covers, with the setup %s',
   { timeout: 3_600_000 },
   (_, services) => {
     const wrong = findFailingPlan(
@@ -145,7 +148,7 @@ test('a wallet that starts with a negative balance is not a conflict', () => {
   expect(reconcile(run)).toEqual({ conflicts: [], told: 0, covered: 0 });
 });
 
-test('the scripted paytm run lists each conflict with its payments’ clients, sites and times', () => {
+test('reconciling the Paytm case study lists each conflict with the client, site and time of the payments involved', () => {
   const clients = paytm.clients.filter(({ workload }) => !workload);
   const run = started({ ...paytm, clients });
   run.runUntil(ms(55_000));

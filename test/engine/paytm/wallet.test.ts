@@ -43,7 +43,7 @@ function lowest(plan: FaultPlan, limit: number | 'share', kind: Kind): number {
   return Math.min(least, BALANCE - acknowledgedRupees(run));
 }
 
-describe('a ledger with escrow rights', () => {
+describe('a ledger in which each replica may spend only its own share of the balance (escrow)', () => {
   const belowZero = (kind: Kind, runs: number) =>
     findFailingPlan(
       (plan) => lowest({ ...plan, switches: plan.switches.slice(0, 1) }, 'share', kind) >= 0,
@@ -58,7 +58,8 @@ describe('a ledger with escrow rights', () => {
     },
   );
 
-  // Check only acknowledged payments: leaving CP also keeps uncommitted entries, which can overdraw.
+  // The test counts only acknowledged payments. A switch out of CP mode also applies Raft's uncommitted log entries,
+  // and those unacknowledged payments can overdraw the wallet.
   test(
     'acknowledges no more than the initial balance across a switch to CP and back',
     { timeout: LONG },
@@ -116,7 +117,8 @@ describe('a ledger with escrow rights', () => {
     pay(100, 'wallet-a', 201);
     pay(200, 'wallet-a', 200);
     pay(300, 'wallet-a', 1);
-    // Replica a's new share after rebalancing: about a third of the remaining Rs 400.
+    // By now the escrow rights have been rebalanced. Replica a again holds about a third of the remaining Rs 400, so it
+    // can pay Rs 132.
     pay(1500, 'wallet-a', 132);
     act(1600, { kind: 'cut', fibres: A_OFF });
     pay(5000, 'wallet-a', 1);
@@ -128,7 +130,8 @@ describe('a ledger with escrow rights', () => {
 describe('a ledger with a spending limit for partitions', () => {
   const beyond = (kind: Kind, runs: number) =>
     findFailingPlan(
-      // Drop the plan's mode switches, because the overdraft limit does not apply under CP.
+      // Remove the mode switches from the random fault plan, because the overdraft limit does not apply once the
+      // service has switched to CP.
       (plan) => lowest({ ...plan, switches: [] }, LIMIT, kind) >= -LIMIT * (CITIES.length - 1),
       runs,
     );
@@ -149,11 +152,11 @@ describe('a ledger with a spending limit for partitions', () => {
         change: (seen, asked, at) => change(seen, asked, { ...at, others: [seen, seen] }),
       }),
     ],
-  ])('exceeds that overdraft bound with an injected bug: %s', (_, wrong) => {
+  ])('is overdrawn by more than the limit allows if this bug is injected: %s', (_, wrong) => {
     expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
   });
 
-  test('fails payments beyond the limit until an unreachable replica has acknowledged the earlier ones', () => {
+  test('refuses payments over the limit while a replica is cut off, and accepts them again once it has caught up', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-b', 100);
@@ -165,7 +168,7 @@ describe('a ledger with a spending limit for partitions', () => {
     expect(answers(6000)).toEqual(['ok', 'ok', 'partition-limit', 'ok']);
   });
 
-  test('fails payments at a restarted replica until it has relearned what the others hold', () => {
+  test('a restarted replica refuses payments until it has learned again which payments the other replicas hold', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-b', 100);
@@ -177,7 +180,7 @@ describe('a ledger with a spending limit for partitions', () => {
   });
 });
 
-describe('a ledger merged by union', () => {
+describe('a payment ledger whose replicas merge by taking the union of their entries', () => {
   const forgetting = (kind: Kind, runs: number) =>
     findFailingPlan((plan) => {
       const run = startWithFaults(plan, wallet({ join: 'merge' }), { ledger: kind });

@@ -10,7 +10,10 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
-/** The toy protocol takes the place of AP, because scenarios can name only the modes in modes.ts. */
+/**
+ * The mode under which this test registers its toy protocol, `home`. It replaces AP, because a scenario can name only
+ * the existing modes.
+ */
 const HOME: Mode = 'ap';
 const parts: FullEngineParts = {
   ...fullEngineParts,

@@ -17,11 +17,11 @@ function composed(run: Run): Simulation {
   return composeSimulation(run, scenario, parts);
 }
 
-describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type under %s', (mode: Mode) => {
+describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s', (mode: Mode) => {
   const run = runOf({
     mode,
     interventions: [
-      // The toy purse starts with one ₹500 banknote and one ₹100 banknote.
+      // This test's data type is a purse of banknotes, which starts with one ₹500 note and one ₹100 note.
       pay(ms(1000), 'asha', 100),
       pay(ms(2000), 'ravi', 300),
       check(ms(3000), 'ravi'),
@@ -76,7 +76,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type under %s', (
   });
 });
 
-test('a plain wallet’s value is only a number, with no extra state', () => {
+test('a replica stores an ordinary wallet as a plain number, without the `is` field used for structured values', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const simulation = composeSimulation(run, composed(run).scenario, fullEngineParts);
   simulation.runUntil(ms(2000));

@@ -1,4 +1,7 @@
-/** A minimal test data type: a purse of banknotes that gives no change. Shows that a Kind record suffices. */
+/**
+ * A minimal data type for tests: a purse of banknotes that gives no change. It shows that adding a data type takes only
+ * one `Kind` object.
+ */
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
 import type { Content } from '../../../src/engine/model.ts';
 

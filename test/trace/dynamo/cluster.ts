@@ -82,7 +82,7 @@ export class Cluster {
   readonly states: (DynamoState | undefined)[];
   /** Records synced to disk, by replica. */
   readonly journals: DynamoRecord[][];
-  /** Effects blocked behind an unsynced record, by replica. */
+  /** For each replica, the effects (such as sends) that are waiting until an earlier journal record is synced to disk. */
   readonly outboxes: Effect[][];
   readonly timers: Map<DynamoTimer, Micros>[];
   readonly flights: Flight[] = [];
@@ -167,7 +167,10 @@ export class Cluster {
     return dropped;
   }
 
-  /** Advances time, firing due timers. Messages arrive instantly, or are dropped if not `joined`. */
+  /**
+   * Advances time by `duration`, firing the timers that fall due. A message arrives instantly if `joined` says that its
+   * sender and receiver are connected, and is dropped otherwise.
+   */
   run(duration: Micros, joined: Joined = everyone): void {
     const end = this.now + duration;
     this.deliverAll(joined);

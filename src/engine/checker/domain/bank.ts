@@ -21,9 +21,15 @@ interface Transfer {
   readonly amount: number;
 }
 
-/** Maximum search steps for finding the transfers behind a wrong total. Beyond it, none is blamed. */
+/**
+ * When the balances do not add up, a search looks for the half-applied transfers that explain it. This limits its
+ * steps; if the limit is reached, no transfer is blamed.
+ */
 const TRIES = 100_000;
-/** Maximum transfers considered as the cause of a wrong total. With more, some subset fits by chance. */
+/**
+ * The maximum number of transfers to search for those that explain a wrong total. Among more transfers, some subset
+ * would match the error by chance.
+ */
 const SUSPECTS = 500;
 
 export function judgeBank(

@@ -18,7 +18,7 @@ export interface SetJudged extends InvariantJudgement<SetBreach> {
 
 interface Element {
   readonly id: string;
-  /** The element's value as JSON (`of`), and the key of the set that holds it. */
+  /** `of` is the element's value as JSON. `key` is the key of the set that contains the element. */
   readonly of: string;
   readonly key: string | null;
   /** Event index at which the element was first acknowledged or read, and the operation that did so. */

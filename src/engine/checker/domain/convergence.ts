@@ -13,10 +13,16 @@ import { counterBreaches, SUMS } from './counter.ts';
 export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
   readonly kind: 'unexpected' | 'diverged';
-  /** Operation indices of the read, and of the operation that added or first returned the element. */
+  /**
+   * `read` is the index of the offending read. `source` is the index of the operation that added the element in
+   * question or first returned it, or null if there is none.
+   */
   readonly read: number;
   readonly source: number | null;
-  /** Set: the offending element. Counter: the nearest valid value, or null if the read lies between valid ones. */
+  /**
+   * For a set, the element that is unexpected or missing. For a counter, the valid value nearest to the one read, or
+   * null if the value read lies between two valid ones.
+   */
   readonly value: unknown;
 }
 
@@ -24,11 +30,14 @@ export interface ConvergenceJudgement extends Judgement {
   /** Why the check is undecided: no read came after the last add (`unsettled`), or a replica lags (`behind`). */
   readonly why?: 'unsettled' | 'behind';
   readonly divergence: ConvergenceBreach | null;
-  /** Number of acknowledged adds with no final read after them. */
+  /** The number of acknowledged adds that could not be checked, because no final read came after them. */
   readonly unchecked: number;
-  /** Processes whose last read began after the last add and is stale. */
+  /** The processes whose final read returned a stale value even though it began after the last add. */
   readonly behind: readonly (number | string)[];
-  /** True if reads made after the last acknowledged add disagree, which an unanswered add can cause. */
+  /**
+   * True if reads made after the last acknowledged add returned different values. An add that got no reply can cause
+   * this, by taking effect between the reads.
+   */
   readonly isDiffering: boolean;
 }
 
@@ -105,7 +114,10 @@ interface Element {
   readonly value: unknown;
   /** Event index at which the element's first add was invoked; -1 for an initial element. */
   readonly call: number;
-  /** The first operation that acknowledged or returned the element. Null if none, or for an initial element. */
+  /**
+   * The earliest-completing operation that proves the element is in the set: its acknowledged add, or a read that
+   * returned it. Null if there is none, or if the element was there from the start.
+   */
   source: RecordedOperation | null;
 }
 
@@ -144,7 +156,10 @@ function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): 
   return { unexpected, stale };
 }
 
-/** Adds `amount` to the set of possible sums. Null if there are too many sums or one is not a safe integer. */
+/**
+ * Extends `sums`, the values that a counter may hold, with each of them plus `amount`. Returns null if the set grows
+ * too large or a sum is not a safe integer.
+ */
 function withAddition(sums: Set<number>, amount: number): Set<number> | null {
   if (amount === 0) return sums;
   for (const sum of Array.from(sums)) {

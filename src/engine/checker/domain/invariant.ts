@@ -7,7 +7,7 @@ import type { Verdict } from '../verdict.ts';
 
 export interface Breach<Kind extends string> {
   readonly kind: Kind;
-  /** The operation whose result reveals the breach. */
+  /** The history index of the operation whose result shows that the invariant is broken. */
   readonly at: number;
   /** The other operations involved; empty if they cannot be determined. */
   readonly blame: readonly number[];

@@ -33,7 +33,8 @@ export function judgeDomain(
   initial: (service: string, key: Key) => number,
   scopes: Partial<Record<'doubleBooking' | 'overselling', Scope>> = {},
 ): DomainJudged {
-  // Breaches refer to operations by index, so mark out-of-scope operations as failed instead of removing them.
+  // Mark the operations that an invariant does not cover as failed. Removing them would shift the indices by which
+  // violations refer to operations.
   const within = (scope: Scope = () => true): readonly OperationRecord[] =>
     records.map((record) => (scope(record) ? record : { ...record, outcome: 'failed' }));
   return {
@@ -66,7 +67,10 @@ export function judgeRecordedDomain(
   return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
-/** Checks for double bookings one key at a time: converting a long history at once would strain the GC. */
+/**
+ * Checks a recorded history for double bookings. It converts and checks one key at a time, because converting a long
+ * history all at once would strain the garbage collector.
+ */
 function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],

@@ -28,7 +28,8 @@ export function judgeBookings(
     const from = op.f === 'cas' ? op.expected : seen?.id;
     if (outcome !== 'ok' || (op.f !== 'update' && op.f !== 'cas') || from === undefined) continue;
     checked++;
-    // Include the key, because all keys share the same initial version id.
+    // The identifier of the version includes the service and key, because the initial version has the same id for every
+    // key.
     const version = `${service}/${op.key} ${from}`;
     const other = taken.get(version);
     if (other === undefined) taken.set(version, at);

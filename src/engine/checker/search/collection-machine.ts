@@ -9,7 +9,10 @@ import type { Machine, SearchTask } from './machine.ts';
 
 /** Memory overhead per stored state, in characters, on top of its JSON text. */
 const MORE_CHARACTERS = 400;
-/** Stored characters that count as one search step, so that the step budget also bounds memory. */
+/**
+ * Storing this many characters of state is charged as one search step. The limit on steps therefore also limits memory
+ * use.
+ */
 const CHARACTERS_A_STEP = 100;
 
 export class CollectionMachine<State> implements Machine {
@@ -19,7 +22,10 @@ export class CollectionMachine<State> implements Machine {
   private readonly object: Sequential<State>;
   private readonly states: State[];
   private readonly stateNumbers = new Numbering();
-  /** One representative operation per action number. An action is a distinct pair of arguments and result. */
+  /**
+   * For each action number, one of the operations that have it. Operations share an action number if their arguments
+   * and results are equal.
+   */
   private readonly operations: RecordedOperation[] = [];
   private readonly wanted: unknown[] = [];
   private readonly wantNumbers = new Numbering();

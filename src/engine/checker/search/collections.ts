@@ -10,10 +10,16 @@ export interface Sequential<State> {
    */
   after(state: State, operation: RecordedOperation): State | undefined;
   looks(operation: RecordedOperation): boolean;
-  /** Optional pruning hint; see `Machine.wants`. */
+  /**
+   * Returns values that must be written before `operation` can take effect in `state`. The search uses this only for
+   * pruning; see `Machine.wants`.
+   */
   wants?(state: State, operation: RecordedOperation): readonly unknown[];
   gives?(operation: RecordedOperation, want: unknown): boolean;
-  /** Optional pruning hint; see `Task.expires`. */
+  /**
+   * For an operation of unknown outcome: the event index after which its effect can no longer be observed. Optional;
+   * the search uses it for pruning.
+   */
   expires?(operation: RecordedOperation): number;
 }
 
@@ -25,8 +31,8 @@ const same = (a: unknown, b: unknown): boolean =>
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
 /**
- * Sequential specification of a string (get, put, append). Null stands for all strings that are not a prefix of any
- * read's result.
+ * The sequential specification of a string with get, put and append. A string that is not a prefix of any read's result
+ * can never be observed, so all such strings share one state, null.
  */
 export function appendable(init: unknown, operations: Operations): Sequential<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';
@@ -52,7 +58,8 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
-    // If the state is not a prefix of the read's result, no append can fix it, so the read needs a put.
+    // Pruning hint for the search. If the current string is not a prefix of what the read returned, no `append` can
+    // produce that result, so a `put` must come before the read.
     wants: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),
@@ -72,7 +79,7 @@ export function queue(init: unknown): Sequential<readonly unknown[]> {
   };
 }
 
-/** Marks a dequeue that removed an unknown item. */
+/** A placeholder kept in the queue's state for a dequeue with an unknown outcome, which may have removed any one item. */
 const TAKEN = '';
 
 /** An unordered queue: `dequeue` returns any item, `drain` returns all. */
@@ -169,9 +176,8 @@ interface Step {
 }
 
 /**
- * Sequential specification of registers accessed by transactions. A read of null is ignored unless `isNilSeen`, when it
- * means an unwritten key. To keep states few, keys that are not read again are dropped, and values that are never read
- * are stored as null.
+ * The sequential model of registers accessed by transactions. A read of null is ignored, or means "never written" if
+ * `isNilSeen`. To limit the states, it forgets keys that are not read again and stores unread values as null.
  */
 export function multiRegister(
   init: unknown,
@@ -202,7 +208,8 @@ export function multiRegister(
         if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // A read-only transaction must return the state unchanged, so do not drop unused keys here.
+      // The next lines shrink the state by dropping keys that are never read again. Skip that for a read-only
+      // transaction, because the search requires it to leave the state unchanged.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

@@ -1,6 +1,6 @@
 /**
- * Memoizes the configurations (linearized operations plus state) that the search has visited (Lowe 2017). Using extra
- * operations of unknown outcome does not make a configuration new.
+ * Remembers each configuration (the operations linearized so far, plus the state) that the search has visited (Lowe
+ * 2017). One that differs only by using more unknown-outcome operations counts as already visited.
  */
 
 /** Maximum size of the memo, in integers. Once it is full, the search stays correct but slows down. */
@@ -10,14 +10,23 @@ const HEADER = 3;
 export class Configurations {
   /** Offset of each bucket's newest entry; 0 if the bucket is empty. */
   private buckets = new Int32Array(64);
-  /** Entry layout: offset of the bucket's next entry, hash, length of `same`, then `same` and `spent` (see `add`). */
+  /**
+   * The hash table's entries, packed one after another. Each holds: the offset of the next entry in its bucket, its
+   * hash, the length of `same`, and then the arrays `same` and `spent` that were passed to `add`.
+   */
   private store = new Int32Array(1024);
-  /** Entries compared so far. This dominates the cost when many operations have unknown outcomes. */
+  /**
+   * Counts the comparisons with stored configurations so far. They dominate the search's cost when many operations have
+   * unknown outcomes.
+   */
   compared = 0;
   private used = 1;
   private count = 0;
 
-  /** Adds the configuration `same`. False if it is already stored with no more unknown-outcome operations `spent`. */
+  /**
+   * Memoizes the search configuration `same`. `spent` counts the operations of unknown outcome that it has used, by
+   * group. Returns false if the same configuration was already reached using no more of them.
+   */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);
     const { store } = this;

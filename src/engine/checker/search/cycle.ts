@@ -27,7 +27,10 @@ interface Write {
 /** Maximum number of operations to search for a cycle; a longer cycle would be unreadable. */
 const MOST = 40;
 
-/** Finds an ordering cycle. Empty if a value has several possible writers or the model has no overwrites. */
+/**
+ * Finds a cycle of "must come before" constraints among the operations, which proves a violation. Returns no edges if a
+ * value could have come from several writes, or if the data model has no overwrites.
+ */
 export function orderingCycleOf(
   model: RecordedModel,
   init: unknown,
@@ -57,7 +60,10 @@ export function orderingCycleOf(
   return [];
 }
 
-/** Finds a cycle in an append-only history: without a put, appended text never disappears. */
+/**
+ * Finds an ordering cycle in a history of string appends and gets. Gives up if the history has a `put`, because the
+ * reasoning assumes that appended text never disappears.
+ */
 function cycleOfAppends(operations: Operations, blame: number): readonly JudgedEdge[] {
   if (operations.length > MOST || operations.some(({ f }) => f === 'put')) return [];
   const appends = operations.filter(({ f }) => f === 'append');
@@ -73,13 +79,17 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // Give up: the matched appends do not add up to the read's text, so it is unclear which ones it saw.
+    // The lengths of the appends found in the read's text do not add up to the length of that text. It is then unclear
+    // which appends the read saw, so give up.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
 }
 
-/** Infers an overwrite edge from a read and another write (`other`) to the same key. */
+/**
+ * Orders a write `other` relative to a read of the same key. If `other` follows the write that was read (`of`), it must
+ * also follow the read. If it precedes the read, it must also precede `of`.
+ */
 function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
   if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
   else if (order.path(of, other)) {
@@ -120,7 +130,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Of several writes with this value, ignore those that another of them overwrote before the read began.
+      // Several writes may have written the value that was read. Rule out each one that another of these writes had
+      // already overwritten before the read began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

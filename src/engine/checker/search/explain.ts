@@ -56,7 +56,10 @@ function toBlame(members: Operations): RecordedOperation {
   );
 }
 
-/** Candidate alternative results for `operation`. The caller checks which of them are valid. */
+/**
+ * Lists results that `operation` might have returned instead of its actual one. The caller checks which of them would
+ * have been valid.
+ */
 function candidateResults(
   model: RecordedModel,
   init: unknown,
@@ -77,7 +80,7 @@ function candidateResults(
       init,
       ...put.map(({ asked }) => asked),
       ...got.map(({ answered }) => answered),
-      // The read may have been valid with one more append at the end, so try each append as a suffix.
+      // The `get` may have missed one append, so also try its actual result followed by each appended value.
       ...append.map(({ asked }) => `${operation.answered as string}${asked as string}`),
     ]);
   }

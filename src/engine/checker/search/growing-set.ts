@@ -6,7 +6,10 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
-/** Returns null if an element was added twice or removed, which needs the general search. */
+/**
+ * A fast linearizability check for a set that only grows. Returns null if an element was added twice or removed,
+ * because such a history needs the general search.
+ */
 export function growingSet(
   init: unknown,
   known: readonly RecordedOperation[],
@@ -40,7 +43,8 @@ function hasOrder(
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // Two reads that returned the same set may be linearized in either order.
+    // `begun` is the earliest point at which this read can be linearized. Earlier reads raise it only once the set has
+    // grown, because reads that returned the same set may be linearized in either order.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

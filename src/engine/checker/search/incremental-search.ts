@@ -11,7 +11,10 @@ export interface IncrementalSearch {
 /** Sorting this many operations is charged to the budget as one search step. */
 const OPERATIONS_A_STEP = 100;
 
-/** Wraps a check that needs no search and finishes in about the time it takes to sort the operations. */
+/**
+ * Gives the `IncrementalSearch` interface to a linearizability check that needs no search. Such a check takes about as
+ * long as sorting the operations, so it finishes in a single call.
+ */
 export class DirectCheck implements IncrementalSearch {
   steps = 0;
   readonly reached = 0;

@@ -20,9 +20,15 @@ export interface JudgeOptions {
 }
 
 const MAX_STEPS = 4_000_000;
-/** Search budget for a minimal counterexample. One that needs more would have hundreds of operations. */
+/**
+ * Maximum search steps spent on shrinking a violation to a minimal counterexample. A counterexample that needed more
+ * steps would contain hundreds of operations.
+ */
 const MOST_TO_EXPLAIN = 100_000;
-/** Objects are searched round-robin: each gets this many steps at first, and `LONGER` times more each round. */
+/**
+ * The objects in a history, such as its keys, take turns being searched. Each gets this many steps in the first round,
+ * and `LONGER` times as many in each later round.
+ */
 const FIRST_TURN = 2000;
 const LONGER = 4;
 const SLICE = 20_000;
@@ -111,7 +117,10 @@ export class LinearizabilityJudge {
     else if (this.options.explained !== false) yield* this.explain(culprit);
   }
 
-  /** Bisects for the first event that makes `object` non-linearizable, starting from the `failed` search. */
+  /**
+   * Bisects for the index of the first event at which the history of `object` stops being linearizable. `failed` is the
+   * search that found it non-linearizable, and gives the lower bound and the first guess.
+   */
   private *findFirstBad(
     object: JudgedObject,
     failed: IncrementalSearch,
@@ -147,7 +156,10 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /** Runs `search` for up to `turn` steps, yielding whenever the current `run` call's allowance is spent. */
+  /**
+   * Runs `search` for up to `turn` steps. Yields whenever the step budget that the caller gave to `run` is used up, so
+   * that the next `run` call can resume it.
+   */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {

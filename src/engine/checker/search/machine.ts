@@ -7,11 +7,17 @@ export const IMPOSSIBLE = -1;
 
 export interface Machine {
   readonly initial: number;
-  /** Cost of the states created so far, in search steps. */
+  /**
+   * The memory cost of the states created so far, expressed as a number of search steps so that it counts against the
+   * search budget.
+   */
   readonly effort: number;
   step(state: number, action: number): number;
   looks(action: number): boolean;
-  /** For pruning: values that must be written before `action` is possible in `state`. May be incomplete. */
+  /**
+   * Returns values that some operation must write before `action` can take effect in `state`. The search uses them only
+   * to prune, so the list may be incomplete.
+   */
   wants(state: number, action: number): readonly number[];
   gives(action: number, want: number): boolean;
 }

@@ -24,7 +24,10 @@ import { hasUniqueValues, uniqueValues } from './unique.ts';
 
 export type JudgedObject = readonly RecordedOperation[];
 
-/** Models whose `init` table is a single object's state; in other models it has a value per key. */
+/**
+ * The models for which a history's `init` field is the initial state of one object as a whole. For all other models,
+ * `init` maps each key to its own initial value.
+ */
 const WHOLE: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
 
 /** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
@@ -82,7 +85,8 @@ function fastCheckFor(
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });
     if (model === 'rw-register') return transaction;
-    // Drop reads of nil, which in histories from Jepsen's Knossos checker mean "no result".
+    // Drop reads that returned nil. In histories written for Jepsen's Knossos checker, nil means that the read has no
+    // result.
     const steps = transaction.steps.filter(({ f, value }) => f !== 'r' || value !== null);
     return { ...transaction, steps };
   });
@@ -92,7 +96,10 @@ function fastCheckFor(
   return new SerialOrder(units, true);
 }
 
-/** The model's sequential specification, or null for register models. */
+/**
+ * Returns the sequential specification of a collection model, such as a queue or a set. Returns null for register
+ * models.
+ */
 function collectionOf(
   model: RecordedModel,
   init: unknown,

@@ -2,12 +2,18 @@ import { firstUnder } from '../../history/recorded.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
-/** A transaction, or part of one, that takes effect at a single point of the order. */
+/** A transaction, or a part of one, that takes effect atomically at one point of the serial order being searched for. */
 export interface SerialUnit {
-  /** Event indices between which this transaction took effect. `end` is capped by its readers' completion. */
+  /**
+   * The transaction took effect between the event indices `call` and `end`. `end` is no later than the completion of
+   * any transaction that read its writes.
+   */
   call: number;
   end: number;
-  /** A transaction that must precede this one regardless of reads, such as its process's previous one. */
+  /**
+   * A transaction that must be ordered before this one whatever values were read, such as the previous transaction of
+   * the same process.
+   */
   after: SerialUnit | null;
   /** The keys read, each with the transaction that wrote the value; `from` is null for the initial value. */
   readonly reads: { readonly key: string; readonly from: SerialUnit | null }[];

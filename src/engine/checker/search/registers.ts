@@ -3,10 +3,13 @@ import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts
 import { IMPOSSIBLE, Numbering } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
-/** What an operation implies about a register's value. An absent field implies nothing; null is a value. */
+/**
+ * What an operation reveals about a register: the value it found (`saw`), ruled out (`missed`) or wrote (`made`). An
+ * absent field reveals nothing, whereas null is an ordinary register value.
+ */
 export interface RegisterEffect {
   readonly saw?: unknown;
-  /** A value that the register did not hold (from a failed CAS). */
+  /** The value that a failed compare-and-set expected. The register therefore did not hold this value. */
   readonly missed?: unknown;
   readonly made?: unknown;
 }
@@ -57,7 +60,7 @@ export interface RegisterClaim {
   readonly end: number;
 }
 
-/** Value of a `RegisterClaim` field about which the operation implies nothing. */
+/** A marker for a field of `RegisterClaim` (such as the value read or written) that the operation says nothing about. */
 export const NOTHING = -1;
 
 export interface Register {
@@ -71,7 +74,8 @@ export function registerOf(
   operations: readonly RecordedOperation[],
 ): Register {
   const values = new Numbering();
-  // Do not convert numbers to JSON: they are the common case, and JSON would turn infinities into null.
+  // Numbers are used as keys directly, without `JSON.stringify`. They are the common case, so this is faster, and JSON
+  // would turn infinities into null.
   const numberOf = (value: unknown): number =>
     values.of(typeof value === 'number' ? value : JSON.stringify(value));
   const initial = numberOf(model === 'mutex' ? FREE : init);
@@ -96,7 +100,10 @@ export class RegisterMachine implements Machine {
   readonly effort = 0;
   readonly tasks: readonly SearchTask[];
   private readonly actions: Omit<RegisterClaim, 'call' | 'end'>[] = [];
-  /** For each action, the id of the value that the register must hold; `~id` means any value but that one. */
+  /**
+   * Each action's precondition, as the id of the value that the register must hold. A bitwise-negated id (`~id`) means
+   * that the register must hold any other value.
+   */
   private readonly wanted: (readonly number[])[] = [];
 
   constructor({ initial, claims }: Register) {

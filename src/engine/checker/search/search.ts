@@ -16,10 +16,16 @@ import type { IncrementalSearch } from './incremental-search.ts';
 const HEAD = 0;
 /** How many history events to scan ahead for the next read-only operation. */
 const AHEAD = 100;
-/** This many memo comparisons are charged to the budget as one search step. */
+/**
+ * Comparing a state with previously visited (memoized) states also uses up the search budget. This many comparisons
+ * count as one search step.
+ */
 const COMPARISONS_A_STEP = 30;
 
-/** Identical operations of unknown outcome. They are placed in invocation order. */
+/**
+ * A group of identical operations whose outcome is unknown, so that each may or may not have taken effect. They are
+ * interchangeable, so the search linearizes them only in invocation order.
+ */
 interface OptionalGroup {
   readonly action: number;
   readonly calls: number[];
@@ -49,15 +55,21 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly callOf: Int32Array;
   private readonly endOf: Int32Array;
   private readonly known = new Configurations();
-  /** The operations linearized so far, in order; ~i stands for one from unknown-outcome group i. */
+  /**
+   * The operations linearized so far, in order. Identical operations with an unknown outcome are grouped, and a
+   * negative entry ~i stands for one operation from group i.
+   */
   private readonly placed: number[] = [];
   private readonly frames: Frame[] = [];
   private state: number;
-  /** Memo key of the search position: the next operation to complete, the state, then the pending operations. */
+  /**
+   * The current search position, used as the memoization key. Element 0 is the unplaced operation that completes first,
+   * element 1 is the model's state, and the rest are the operations still open at that point.
+   */
   private readonly here: number[] = [];
   /**
-   * The state before the last linearized operation if its outcome is unknown, else `IMPOSSIBLE`. Used to prune that
-   * operation if it makes no difference.
+   * If the operation linearized last has an unknown outcome, this is the state without that operation, so that the
+   * search can prune the operation when it makes no difference. Otherwise it is `IMPOSSIBLE`.
    */
   private without = IMPOSSIBLE;
   private arrived = true;
@@ -160,8 +172,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * The operations of unknown outcome worth linearizing next: those invoked before event `before` that change the state
-   * and do not duplicate a candidate in `branches`.
+   * Returns the operations with an unknown outcome that are worth trying as the next step. Each must have been invoked
+   * before the event `before`, change the state, and differ from the operations in `branches`.
    */
   private optionalBranches(branches: readonly number[], before: number): number[] {
     const { machine, state, required } = this;
@@ -176,7 +188,10 @@ export class LinearizationSearch implements IncrementalSearch {
     return candidates;
   }
 
-  /** True if `action` gives the same state with or without the unknown-outcome operation just linearized. */
+  /**
+   * True if applying `action` gives the same state whether or not the previous operation took effect. That operation,
+   * the last one linearized, has an unknown outcome.
+   */
   private neededNothing(action: number): boolean {
     if (this.without === IMPOSSIBLE) return false;
     return this.machine.step(this.without, action) === this.machine.step(this.state, action);
@@ -193,7 +208,10 @@ export class LinearizationSearch implements IncrementalSearch {
     return null;
   }
 
-  /** True if `task` needs a state that no unplaced operation can produce before `task` completes. */
+  /**
+   * True if the search is at a dead end: operation `task` cannot apply in the current state, and no operation that is
+   * still to be ordered can produce the state that it needs before it completes.
+   */
   private isUnsatisfiable(task: number): boolean {
     const { machine, state } = this;
     const { action, end } = this.required[task]!;

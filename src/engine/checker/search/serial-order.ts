@@ -10,7 +10,10 @@ const NOBODY = -1;
 /** Inspecting this many transactions is charged to the budget as one search step. */
 const LOOKS_A_STEP = 10;
 
-/** An ascending list of transactions, with a cursor to find the first unplaced one quickly. */
+/**
+ * A list of transactions in ascending order. A cursor lets it quickly find the first one that has not yet been placed
+ * in the serial order being built.
+ */
 class Waiting {
   readonly members: number[] = [];
   private from = 0;
@@ -30,7 +33,10 @@ class Waiting {
 }
 
 interface Register {
-  /** The versions placed so far, starting with the initial one. */
+  /**
+   * The versions of this register whose writers have been placed in the serial order so far. The first is the initial
+   * version.
+   */
   readonly versions: Version[];
   readonly writers: Waiting;
 }
@@ -92,7 +98,8 @@ export class SerialOrder implements IncrementalSearch {
       if (this.steps >= until) return null;
       this.reached = Math.max(this.reached, this.nodes[this.next]!.end);
       let found = this.readyFrom(this.next, true);
-      // If no transaction fits real-time order and that order is not required, retry without it.
+      // If no transaction can go next in real-time order, and the model does not require that order (`isTimed` is
+      // false), look again ignoring real time.
       if (typeof found !== 'number' && !this.isTimed) found = this.readyFrom(this.next, false);
       if (typeof found === 'number') this.place(found);
       else if (!this.learn(found)) return false;
@@ -100,7 +107,10 @@ export class SerialOrder implements IncrementalSearch {
     return true;
   }
 
-  /** Finds a transaction that can go next by following what `start` waits for. If none can, returns their waits. */
+  /**
+   * Finds a transaction that can come next in the serial order: tries `start`, then the transactions that it must wait
+   * for, and so on. If all of them are blocked, returns what each is waiting for.
+   */
   private readyFrom(start: number, isTimed: boolean): number | ReadonlyMap<number, Wait> {
     const waits = new Map<number, Wait>();
     const open = [start];
@@ -122,8 +132,8 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // A writer that finished before this version's last read began must precede the version, or it would overwrite
-      // it.
+      // Any other writer of this register that finished before the last read of this transaction's write began must be
+      // ordered first. Otherwise it would overwrite the value before that read.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }
@@ -139,9 +149,13 @@ export class SerialOrder implements IncrementalSearch {
     return learned.find(holds) ?? null;
   }
 
-  /** Learns from a deadlock and backjumps to its latest choice. Returns false if no choice is involved. */
+  /**
+   * Handles a deadlock in the search: records the ordering choices that caused it, and backtracks to the latest of
+   * them. Returns false if no choice caused it, so that backtracking cannot help.
+   */
   private learn(waits: ReadonlyMap<number, Wait>): boolean {
-    // Exclude transactions that only wait on the deadlock without being part of it.
+    // Start at the last waiting transaction and collect those that it waits for, directly or not. This leaves out
+    // transactions that wait for the deadlock but are not part of it.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
     for (const at of stuck) {

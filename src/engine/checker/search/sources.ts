@@ -15,7 +15,10 @@ export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/** Maximum operations to compare pairwise: one limit for registers, one for the slower collections. */
+/**
+ * Limits on the number of operations, as every pair of them is compared. `MOST` applies to registers. `MOST_SLOWLY`
+ * applies to collections, which are slower to compare.
+ */
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 
@@ -23,7 +26,8 @@ const MOST_SLOWLY = 3000;
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete failed, treat it as unknown: an earlier read may have seen its effect.
+  // If the last operation to complete is a failure, treat its outcome as unknown. Until it failed, a read could have
+  // seen its effect, so it must remain a possible source of that read's value.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -143,7 +147,8 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // The read is stale, but it still depends on the write whose value it returned.
+      // No write that could still be current has the value that was read, so the read is stale. Link it to the last
+      // overwritten write of that value, since it still depends on that write.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

@@ -24,12 +24,18 @@ interface Element {
 
 interface Queue {
   readonly elements: readonly Element[];
-  /** `empty`: dequeues that found no item. `open`: invocation indices of unknown-outcome dequeues, ascending. */
+  /**
+   * `empty` holds the dequeues that found the queue empty. `open` holds the dequeues whose outcome is unknown, as the
+   * indices of their invocations in ascending order.
+   */
   readonly empty: readonly Span[];
   readonly open: readonly number[];
 }
 
-/** Returns null if a value was enqueued twice, which needs the general search. */
+/**
+ * A fast linearizability check for a queue in which every enqueued value is unique. Returns null if a value was
+ * enqueued twice, in which case the general search is needed.
+ */
 export function uniqueQueue(
   init: unknown,
   known: readonly RecordedOperation[],
@@ -81,7 +87,10 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   const left = elements.flatMap(({ put, taken }, at) =>
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
-  /** True if unknown-outcome dequeues can explain every item that must have left, given an empty queue at `emptyAt`. */
+  /**
+   * Assumes that the queue was empty at `emptyAt`. Some items must then have left it although no dequeue returned them.
+   * True if each can be matched to an earlier dequeue with an unknown outcome.
+   */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
       .map(({ since, due: by }) => (since < emptyAt ? Math.min(by, emptyAt) : by))
@@ -91,7 +100,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // Look for an instant when the queue could be empty, from the start of this dequeue or a concurrent unanswered one.
+    // This dequeue found the queue empty, so look for a moment during it when that was possible. Search from its start,
+    // and from the start of each dequeue of unknown outcome that began during it.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -99,7 +109,10 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/** For each element, when FIFO requires it to be gone: the first time a later element's dequeue completes. */
+/**
+ * For each element, the time by which FIFO order requires it to have been dequeued: the earliest completion of a
+ * dequeue of any element that was enqueued after it.
+ */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);
@@ -120,8 +133,8 @@ function fullTimes(elements: readonly Element[]): readonly Span[] {
   const full: { call: number; end: number }[] = [];
   const times = elements.flatMap(({ put, taken }) => {
     if (!taken) return [];
-    // The element is in the queue once its enqueue or dequeue has completed, and stays there until both have
-    // begun.
+    // The element is certainly in the queue from the time when either its enqueue or its dequeue has completed, until
+    // the time when both have begun. This interval can be empty.
     const time = { call: Math.min(put.end, taken.end), end: Math.max(put.call, taken.call) };
     return time.call < time.end ? [time] : [];
   });

@@ -21,7 +21,10 @@ interface Value extends Span {
   next: Value | null;
 }
 
-/** True if no value is written twice and no failed CAS rules out a value (`missed`). */
+/**
+ * True if the register's history qualifies for the fast check: no value is written twice, and no failed compare-and-set
+ * says that the register did not hold some value (`missed`).
+ */
 export function hasUniqueValues({ initial, claims }: Register): boolean {
   const made = new Set([initial]);
   return claims.every((claim) => {
@@ -43,19 +46,23 @@ function hasOrder(register: Register): boolean {
     if (first.maker && first.maker.saw !== NOTHING) continue;
     const chain = { f: Infinity, s: -Infinity };
     for (let value: Value | null = first; value; value = value.next) {
-      // Stale read: a newer value had already been observed when an operation that saw an older one began.
+      // Detect a stale read: this value was already known to exist (at `value.f`) before an operation that saw an older
+      // value began (at `chain.s`).
       if (value.f < chain.s) return false;
       widen(chain, value.s, value.f);
       chained++;
     }
     chains.push(chain);
   }
-  // Every value must be reachable from a plain write or the initial value. Any other lies on a cycle of updates, which
-  // is not linearizable.
+  // Every value must be in a chain of updates that starts at a plain write or at the initial value. A value in no chain
+  // lies on a cycle of updates, which is not linearizable.
   return chained === values.size && areOrderable(chains);
 }
 
-/** The values that the register must have held, with their time bounds. Null if one is impossible. */
+/**
+ * Returns each value that the register must have held at some point, with bounds on when. Returns null if an operation
+ * observed a value that the register cannot have held.
+ */
 function currentValues({ initial, claims }: Register): Map<number, Value> | null {
   const makers = new Map<number, RegisterClaim>();
   for (const claim of claims) if (claim.made !== NOTHING) makers.set(claim.made, claim);
@@ -77,7 +84,8 @@ function currentValues({ initial, claims }: Register): Map<number, Value> | null
     const seen = values.get(saw)!;
     widen(seen, call, end);
     if (made === NOTHING) continue;
-    // Two updates of the same value cannot both succeed.
+    // If another update has already read and replaced this value, the history is not linearizable: two successful
+    // updates cannot both replace the same value.
     if (seen.next) return null;
     seen.next = values.get(made)!;
   }
@@ -91,8 +99,8 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if the update chains can be ordered without overlap. A chain occupies the register from its first completion `f`
- * to its last invocation `s` or, if `s` comes first, for one instant in between.
+ * True if the chains of updates can be put in an order without overlapping. A chain must occupy the register from its
+ * earliest completion `f` to its latest invocation `s`. If `s` precedes `f`, it needs only one instant between them.
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);

@@ -6,10 +6,16 @@ import { hasUniqueValues } from './unique.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** Models in which each operation depends on the last. Removing one turns its successor into a blind write. */
+/**
+ * Models in which each operation depends on the previous one. When a counterexample is shrunk by removing an operation,
+ * the next operation is treated as a blind write.
+ */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
-/** True for the `CHAINED` models, and for CAS registers with unique values, as in a versioned store. */
+/**
+ * True if each operation depends on the previous one. This holds for the models in `CHAINED`, and for a CAS register
+ * whose values are all unique, as in a versioned store.
+ */
 function isChained(model: RecordedModel, known: Operations): boolean {
   if (!model.startsWith('cas-')) return CHAINED.has(model);
   return hasUniqueValues(registerOf('cas-register', null, known));
@@ -60,7 +66,8 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // A failed CAS writes nothing, so it cannot become a blind write.
+    // True for an operation that builds on the previous value. If shrinking the history removes that value's writer, it
+    // is replaced by a plain write of its result. A failed compare-and-set is excluded, because it writes nothing.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

@@ -65,7 +65,7 @@ export interface CycleSearch extends CycleKind {
   /** The edges to follow when finding the strongly connected components for this kind of cycle. */
   readonly search: CycleFilter;
   readonly shape: CycleShape;
-  /** The strongest isolation level that can still hold given such a cycle; null if none. */
+  /** The strongest isolation level that a history with such a cycle can still satisfy, or null if it can satisfy none. */
   readonly leaves: Isolation | null;
 }
 
@@ -89,7 +89,10 @@ function searchesOf(counted: Counted, orders: number, leaves?: Isolation): Cycle
   }));
 }
 
-/** All cycle searches, most severe first. The last one finds every cycle. */
+/**
+ * The searches for dependency cycles, ordered from the most severe anomaly to the least. The last search is the most
+ * general and matches any cycle.
+ */
 export const SEARCHES: readonly CycleSearch[] = [
   ...searchesOf('', 0),
   ...searchesOf('-process', process | rwInSession, 'serializable'),

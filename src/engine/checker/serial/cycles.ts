@@ -11,15 +11,21 @@ export interface CycleShape {
   readonly apart: boolean;
 }
 
-/** Edges to visit when looking for a shorter cycle: `WORK_A_MEMBER` per node, plus `LEAST_WORK`. */
+/**
+ * The search for a shorter cycle may visit `LEAST_WORK` edges, plus `WORK_A_MEMBER` edges for each node of the graph
+ * component.
+ */
 const WORK_A_MEMBER = 50;
 const LEAST_WORK = 100_000;
-/** Multiplier on the search budget while no cycle has been found yet. */
+/** Until the first cycle has been found, the search may do this many times its normal budget of work. */
 const PATIENCE = 8;
 
 export class Cycles {
   private readonly graph: BuiltDependencyGraph;
-  /** Visited marks, holding the id of the current component or search so that they never need clearing. */
+  /**
+   * For each node, the id of the last component (`componentOf`) or search (`walkOf`) that included it. Ids only grow,
+   * so the arrays never need clearing.
+   */
   private readonly componentOf: Int32Array;
   private readonly walkOf: Int32Array;
   /** Breadth-first search back pointers: each state's predecessor and the kind of edge from it. */
@@ -67,7 +73,8 @@ export class Cycles {
   ): readonly DependencyEdge[] | null {
     const { graph, componentOf, walkOf, before, cameBy } = this;
     const walk = ++this.walks;
-    // Only nodes that precede `start` in topological order can lead back to it.
+    // Rank the nodes in topological order. Only nodes that precede `start` in that order can lead back to it, so the
+    // search skips the others.
     const rank = this.rankBy(shape.rest);
     let level = [2 * start];
     for (let length = 1; length < below && level.length > 0; length++) {

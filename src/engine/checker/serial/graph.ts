@@ -14,11 +14,20 @@ export const KIND = {
   process: 8,
   /** `from` completed before `to` began. */
   realTime: 16,
-  /** An `rw` edge whose version order is known only from real time. */
+  /**
+   * A read-write anti-dependency (`rw`) for which only real time shows that one version of the key came after the
+   * other.
+   */
   rwInTime: 64,
-  /** An `rw` edge whose version order is known only from process order. */
+  /**
+   * An anti-dependency (`rw`) edge: one transaction read a version that another replaced. Here the order of the two
+   * versions is known only from the order of one process's transactions.
+   */
   rwInSession: 128,
-  /** An edge out of an auxiliary (non-transaction) node; the dependency's kind is on the edge into that node. */
+  /**
+   * Some dependencies pass through an auxiliary node, which is not a transaction. This marks the edge that leaves such
+   * a node; the edge that enters it carries the dependency's real kind.
+   */
   onward: 32,
 } as const;
 
@@ -50,7 +59,10 @@ class IntList {
 }
 
 export class DependencyGraph {
-  /** Number of transactions. Nodes with this index or higher are auxiliary. */
+  /**
+   * The number of transactions, which are the graph's first nodes. Any nodes after them are helper nodes that stand for
+   * no transaction.
+   */
   readonly transactions: number;
   private nodes: number;
   private readonly from = new IntList();
@@ -84,7 +96,10 @@ export class DependencyGraph {
   }
 }
 
-/** Adds edges from a transaction to a range of others in O(log n) edges via a segment tree, skipping self-edges. */
+/**
+ * Connects one transaction to a whole range of others using only O(log n) edges, by going through the nodes of a
+ * segment tree. A transaction is never connected to itself.
+ */
 export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly places: ReadonlyMap<number, number>;
@@ -167,7 +182,10 @@ export class BuiltDependencyGraph {
     }
   }
 
-  /** Follows `edge` from `state` (2 * node, plus 1 after an `rw` edge). Returns -1 if the filter forbids it. */
+  /**
+   * Returns the search state after following `edge`, or -1 if the filter forbids that edge. A state is 2 * node, plus 1
+   * if the path reached the node by an anti-dependency (`rw`) edge.
+   */
   nextState(state: number, edge: number, { kinds, apart }: CycleFilter): number {
     const kind = this.kinds[edge]!;
     const isOnward = kind === KIND.onward;
@@ -199,7 +217,8 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start from the latest transaction, so that the topological order matches time and prunes cycle searches well.
+    // Start the depth-first searches from the latest transaction. The resulting topological order then follows time,
+    // which lets later cycle searches skip more nodes.
     for (let at = 0, found = 0; at < this.nodes; at++) {
       const root = 2 * (at < this.transactions ? this.transactions - 1 - at : at);
       if (index[root] !== 0) continue;

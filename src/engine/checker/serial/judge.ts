@@ -11,11 +11,17 @@ import type { RecordedTransaction } from '../steps.ts';
 
 export interface Anomaly {
   readonly name: AnomalyName;
-  /** Number of reads with this anomaly or, for a cycle, of strongly connected components that contain it. */
+  /**
+   * How often the anomaly occurs. For an anomaly of a single read, the number of such reads. For a dependency cycle,
+   * the number of strongly connected components that contain such a cycle.
+   */
   readonly count: number;
   /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
-  /** The example's dependency cycle; empty if a read shows the anomaly directly. */
+  /**
+   * The edges of the dependency cycle in one example of this anomaly. Empty if the anomaly is not a cycle but is
+   * evident from a read alone.
+   */
   readonly edges: readonly JudgedEdge[];
 }
 
@@ -55,7 +61,10 @@ export const hasAnomaly = (
   records: Records,
 ): boolean => records.found.length > 0 || hasCycle(dependenciesOf(transactions, records, true));
 
-/** Classifies all anomalies. Unless `isTimed`, event indices give only per-process order, not real time. */
+/**
+ * Finds and classifies the isolation anomalies in these transactions. If `isTimed` is false, event indices order only
+ * the events within each process, and real-time order is not checked.
+ */
 export function isolationOf(
   transactions: readonly RecordedTransaction[],
   records: Records,
@@ -98,8 +107,8 @@ export function isolationOf(
 }
 
 /**
- * Finds one cycle of each anomaly kind per strongly connected component, skipping kinds implied by one already found.
- * Also returns the strongest isolation level that they allow.
+ * Finds one dependency cycle per anomaly kind in each strongly connected component, skipping kinds that a cycle already
+ * found implies. Also returns the strongest isolation level that permits those cycles.
  */
 function cyclesOf(dependencies: BuiltDependencyGraph) {
   const finder = new Cycles(dependencies);
@@ -114,7 +123,8 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
       const known = component.flatMap((member) => reported.get(member) ?? []);
       if (known.some((kind) => implies(kind, wanted))) continue;
       let cycle = finder.shortest(component, shape, (found) => implies(cycleKindOf(found), wanted));
-      // In a huge component the bounded search may miss the wanted kind of cycle, so settle for any cycle.
+      // The search has a step limit, so in a huge strongly connected component it may miss the wanted kind of cycle. If
+      // nothing is reported for this component yet, accept any cycle.
       if (!cycle && known.length === 0 && shape.rest === search.kinds) {
         cycle = finder.shortest(component, { ...shape, first: search.kinds }, () => true);
       }

@@ -22,7 +22,10 @@ interface Element {
   readonly by: number;
   /** True if this is its transaction's last append to the list. */
   isLast: boolean;
-  /** Index in the longest list read; -1 if never read. */
+  /**
+   * The element's index in the longest value that any read returned for its list, or -1 if no read returned the
+   * element.
+   */
   place: number;
 }
 
@@ -30,7 +33,10 @@ interface List {
   readonly elements: Map<unknown, Element>;
   longest: readonly unknown[];
   reader: number;
-  /** Flat pairs of (transaction, number of elements it read). */
+  /**
+   * The reads of this list, stored flat as two numbers each: the index of the reading transaction, then how many
+   * elements it saw.
+   */
   readonly reads: number[];
 }
 
@@ -146,7 +152,10 @@ export class Lists {
     return true;
   }
 
-  /** Records a read. `count` is the number of elements before the transaction's own appends. */
+  /**
+   * Records that transaction `by` read the list `returned`. `count` is the length of that list without the elements
+   * that the same transaction had appended at its end.
+   */
   private noteRead(by: number, key: string, returned: readonly unknown[], count: number): void {
     const list = this.listOf(key);
     const isOwn = this.transactions[by]!.steps.some((step) => {
@@ -164,7 +173,10 @@ export class Lists {
     list.reads.push(by, count);
   }
 
-  /** Checks the elements from index `from` on for unwritten, aborted and duplicate values. */
+  /**
+   * Checks the list that a read `returned`, from index `from` on, for values that nobody appended, that an aborted
+   * transaction appended, or that appear twice.
+   */
   private check(by: number, { elements }: List, returned: readonly unknown[], from: number): void {
     const seen = new Set<unknown>();
     for (let place = from; place < returned.length; place++) {
@@ -184,7 +196,8 @@ export class Lists {
   depend(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
       const writers = list.longest.map((each, place) => this.writerOf(list, each, place));
-      // For each list index, its writer or, if unknown, the nearest earlier known writer.
+      // `written[i]` is the transaction that appended element `i` of the list. If that is unknown, it is the writer of
+      // the nearest earlier element whose writer is known.
       const written: number[] = [];
       let last = NOBODY;
       for (const writer of writers) {
@@ -212,7 +225,10 @@ export class Lists {
     }
   }
 
-  /** The committed writer of the element at `place`. A duplicate counts only at its first position. */
+  /**
+   * The transaction that appended the element found at index `place`, or `NOBODY` if it did not commit. If an element
+   * appears twice in the list, only its first position has a writer.
+   */
   private writerOf({ elements }: List, name: unknown, place: number): number {
     const element = elements.get(valueKeyOf(name));
     return element?.place === place && this.happened[element.by] ? element.by : NOBODY;

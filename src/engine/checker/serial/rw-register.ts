@@ -172,7 +172,10 @@ export class RwRegisters {
     }
   }
 
-  /** For each process that wrote or read the version, its next write to the same register. */
+  /**
+   * Finds transactions that must have overwritten the version: for each process that wrote or read it, that process's
+   * next transaction that writes the same register.
+   */
   private overwritersOf(
     { by, readers }: Version,
     byProcess: ReadonlyMap<number | string, readonly number[]>,

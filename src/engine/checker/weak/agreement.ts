@@ -21,9 +21,15 @@ export interface ReplicaConvergence {
 
 export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /** Number of acknowledged writes or, without replica state, of final reads compared. */
+  /**
+   * The number of acknowledged writes that were checked against the replicas' state. If that state is not available,
+   * the number of final reads that were compared instead.
+   */
   readonly checked: number;
-  /** Indices of the operations that show a violation, or of two reads that differ. */
+  /**
+   * Indices of the operations that serve as evidence: those that show a violation, or the two reads that returned
+   * different values.
+   */
   readonly operations: readonly number[];
 }
 
@@ -46,7 +52,10 @@ export function convergenceOfReplicas(
   };
 }
 
-/** Compares each session's last read of a key after all its writes. Reports the first pair that differs. */
+/**
+ * Checks convergence from reads alone. For each key, it takes each session's last read that began after all writes to
+ * the key had ended, and reports the first two such reads that disagree.
+ */
 export function convergenceOfReads(records: readonly OperationRecord[]): ConvergenceResult {
   const written = new Map<string, number>();
   for (const { service, op, outcome, finishedIndex } of records) {

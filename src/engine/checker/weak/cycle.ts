@@ -4,11 +4,20 @@ export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** For an edge between two writes: the operation that ran after `from` yet read the value of `to`. */
+  /**
+   * Set on an edge between two writes. It is the operation that came after `from` but read the value of `to`, which
+   * proves that `to` overwrote `from`.
+   */
   readonly reader?: number;
-  /** For an edge from a read to a write: the writer of the value that `from` read and `to` overwrote. */
+  /**
+   * Set on an anti-dependency edge, where `from` read a value that `to` then overwrote. It identifies the operation
+   * that wrote that value.
+   */
   readonly replaced?: number;
-  /** For an inferred edge: the ends of the path that justifies it, and the graph's edge count at that time. */
+  /**
+   * Set on an edge that was inferred from a path in the graph. `from` and `to` are the ends of that path. `edges` is
+   * how many edges the graph had then, so a proof can find the path again.
+   */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
 
@@ -73,7 +82,8 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
-  // Also remove nodes that are merely reachable from a cycle, so every remaining node has a successor.
+  // The topological sort above removed the nodes that no cycle leads to. Sort the reversed graph to also remove the
+  // nodes that lead to no cycle, so that every remaining node has a successor.
   const left = edges.filter(isLeft);
   clearSorted(left.map((edge) => ({ ...edge, from: edge.to, to: edge.from })));
   const core = left.filter(isLeft);
@@ -85,7 +95,8 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // The nodes tried so far only lie between cycles, so follow edges until a node on a cycle is reached.
+  // None of the start nodes tried above is on a cycle; they lie on paths between cycles. Follow edges from one of them
+  // until a node on a cycle is reached.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

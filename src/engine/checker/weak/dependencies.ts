@@ -47,11 +47,14 @@ interface Written {
 export class SessionDependencies implements SessionChains {
   readonly size: number;
   /**
-   * Each session's transactions, in order. One of unknown outcome gets a separate list, because it may take effect
-   * after its session's later ones.
+   * Each session's transactions, in order. A transaction whose outcome is unknown gets a list of its own, because it
+   * may take effect after later transactions of its session.
    */
   readonly chains: number[][] = [];
-  /** For each transaction: its index in `chains` (-1 if it did not happen), its position there, and its predecessor. */
+  /**
+   * Three arrays indexed by transaction. `chain` is the index of its chain in `chains`, or -1 if it did not take
+   * effect. `place` is its position in that chain, and `before` is its predecessor.
+   */
   readonly chain: Int32Array;
   readonly place: Int32Array;
   readonly before: Int32Array;
@@ -99,7 +102,10 @@ export class SessionDependencies implements SessionChains {
     this.edges = this.visible();
   }
 
-  /** The last of `writers` among the first `count` transactions of their session, or `NOBODY`. */
+  /**
+   * `writers` are the transactions of one session that wrote a key. Returns the last of them that is among the
+   * session's first `count` transactions, or `NOBODY` if there is none.
+   */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;
     let high = writers.length;
@@ -111,7 +117,10 @@ export class SessionDependencies implements SessionChains {
     return low === 0 ? NOBODY : writers[low - 1]!;
   }
 
-  /** The transactions that `by` read from and, if its outcome is unknown, a reader that proves it committed. */
+  /**
+   * Returns the transactions whose writes transaction `by` read. If `by` has an unknown outcome, the list also includes
+   * a transaction that read one of its writes, which proves that `by` committed.
+   */
   around(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ from }) => from);
     return [...writers, this.shownBy[by]!].filter((each) => each !== NOBODY);

@@ -26,9 +26,15 @@ export class Interleaving {
   private readonly waitsFor: Int32Array;
   private readonly at: Int32Array;
   private readonly placed: number[] = [];
-  /** Number of unplaced readers, by writer and key. A key's initial value has writer -1. */
+  /**
+   * For each pair of writer and key, the number of transactions that read that write and are not yet placed in the
+   * order. The writer of a key's initial value is -1.
+   */
   private readonly readers = new Map<string, number>();
-  /** For each key, the writers placed so far, the current one last. */
+  /**
+   * For each key, the transactions that write it and are already in the total order being built. The last one wrote the
+   * key's current value.
+   */
   private readonly current = new Map<string, number[]>();
   private readonly failed = new Set<string>();
 
@@ -72,7 +78,10 @@ export class Interleaving {
     return false;
   }
 
-  /** Places every read that can go next, then returns the writes that can go next, in history order. */
+  /**
+   * Appends to the total order being built every read that can legally come next. Returns the writes that could come
+   * next, in history order.
+   */
   private advance(): number[] {
     const { chains, keys } = this.dependencies;
     for (;;) {

@@ -22,7 +22,10 @@ export type WeakIsolationLevel =
   | 'causal-convergence'
   | 'weak-causal';
 
-/** Callback for a transaction `seen` that wrote the key of `read` and was visible to it. */
+/**
+ * Called for each transaction `seen` that wrote the key of `read` and was visible to the reader. The callback orders
+ * `seen` before the write that `read` returned.
+ */
 type Force = (seen: number, read: ExternalRead) => void;
 
 export function causality(dependencies: SessionDependencies): PartialOrder {
@@ -54,7 +57,10 @@ export function contradictionAt(
   return contradictionIn(size, [...edges, ...forced]);
 }
 
-/** The edge from write `seen` to write `writer`, implied because `reader` came after `seen` yet read `writer`. */
+/**
+ * Builds the ordering edge "write `seen` precedes write `writer`". It follows because `reader` comes after `seen` but
+ * returned the value of `writer`, which must therefore have overwritten `seen`.
+ */
 export function overwritten(
   seen: number,
   writer: number,
@@ -66,8 +72,8 @@ export function overwritten(
 }
 
 /**
- * Read committed: once a transaction reads from a writer, its later reads must see that writer's other writes. Calls
- * `force` for the next read of each such key.
+ * Checks read committed: once a transaction T has read from a writer W, T's later reads must see W's other writes. For
+ * each key that W wrote, passes W and T's next read of that key to `force`.
  */
 function committed(
   { keys }: SessionDependencies,
@@ -108,7 +114,10 @@ function atomic(
   }
 }
 
-/** Causal consistency: calls `force` with each session's last write that happened before a read. */
+/**
+ * Finds the writes that each read must see under causal consistency. For every session, takes its last write to the
+ * read's key that happened before the read, and calls `force` with that write and the read.
+ */
 function causal(
   dependencies: SessionDependencies,
   order: PartialOrder,

@@ -25,11 +25,17 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/** Extra steps allowed for a quick search for a sequential order, before the slower edge inference. */
+/**
+ * The checker first tries a quick search for a sequential order, before the slower step of inferring more ordering
+ * edges. That search may take one step per transaction plus this many.
+ */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
-/** Maximum transactions x sessions in one part of a history, to bound vector clock memory (4 bytes each). */
+/**
+ * Upper limit on the number of transactions times the number of sessions in one part of a history. The vector clocks
+ * need that many entries, at 4 bytes each.
+ */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
 interface Part {
@@ -67,7 +73,10 @@ export class WeakModels {
     return null;
   }
 
-  /** Proves that the operations `few` are not linearizable, adding related ones as needed. Null on failure. */
+  /**
+   * Builds a proof that the history is not linearizable. It starts from the operations at the indices `few`, and adds
+   * related operations until a contradiction appears. Returns null if none does.
+   */
   proofInTime(few: readonly number[]): ModelProof | null {
     // Skip operations that failed or have no result.
     const informative = few.filter((at) => this.transactions[at]!.accesses.length > 0);
@@ -87,14 +96,18 @@ export class WeakModels {
     }
   }
 
-  /** Proves that `read` was stale: it returned `returned` (-1: the initial value) after the newer write `expected`. */
+  /**
+   * Builds the proof that operation `read` was stale: it returned the value of write `returned` (-1 for the initial
+   * value), although it came after the newer write `expected`.
+   */
   proofOfOld(read: number, returned: number, expected: number): ModelProof | null {
     const { positions, transactions, dependencies } = this.partOf(read);
     const { edges, size } = dependencies;
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // If no path proves the read stale, prove an invalid read instead, such as of a value never written.
+    // The read is provably stale only if dependency paths lead from the returned write to the newer write, and from
+    // that to the read. Without them, prove that the read is invalid instead, for example of a value never written.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
@@ -103,7 +116,10 @@ export class WeakModels {
     return reindexProof(proofOf(transactions, contradiction, judge), positions);
   }
 
-  /** Checks `model`, first on just `few` (the operations that violated a stronger model) as a shortcut. */
+  /**
+   * Checks the history against `model`. As a shortcut, it first checks only the operations in `few`, which already
+   * violated a stronger model and may violate this one too.
+   */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {
       const left = contradictionOf(model, fewer, causality(fewer), PROOF_BUDGET);
@@ -133,7 +149,10 @@ export class WeakModels {
   }
 }
 
-/** Finds a cycle among a few operations with real-time edges included, or returns null. */
+/**
+ * Adds real-time order to the dependencies of a small set of operations, and looks for a cycle in the result. Returns
+ * null if there is none.
+ */
 function contradictionInTime(dependencies: SessionDependencies): EdgeCycle | null {
   const edges = [...dependencies.edges, ...dependencies.inTime()];
   const order = new PartialOrder(dependencies.size, dependencies, edges);
@@ -171,7 +190,8 @@ function noInterleaving(
   budget: number,
 ): EdgeCycle | 'budget' | null {
   const { size, edges } = dependencies;
-  // Try a short search first: it usually finds an order, and inferring edges is slower.
+  // Try a short search for a valid order first. It usually succeeds, which avoids the slower step of inferring more
+  // ordering edges (`saturateEdges`).
   const quickBudget = Math.min(budget, size + QUICK_BUDGET);
   if (new Interleaving(dependencies, edges).search(quickBudget) === true) return null;
   const found = saturateEdges(dependencies, order);

@@ -39,7 +39,8 @@ function accessesOf({
     case 'unknown':
     case null:
       if (op.f === 'read') return [];
-      // If a CAS took effect, it saw its expected version; what an update saw is unknown.
+      // The outcome is unknown. If a CAS took effect, it must have read its expected version. What any other update
+      // read is unknown, so only its write is recorded.
       return op.f === 'cas' ? [read(op.expected), write] : [write];
   }
 }

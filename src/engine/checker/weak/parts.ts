@@ -1,6 +1,6 @@
 /**
- * Splits a history into groups of sessions that share no key, even transitively. Each group can be checked
- * separately under any model; single keys cannot.
+ * Splits a history into groups of sessions, such that no two groups use the same key. Each group can then be checked
+ * separately under any consistency model. Checking each key separately would not be valid for all models.
  */
 import type { WeakModelTransaction } from './transactions.ts';
 

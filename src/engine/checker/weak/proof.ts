@@ -13,12 +13,15 @@ export type SubsetCheck = (dependencies: SessionDependencies) => EdgeCycle | nul
 
 /** Proof that a history violates a consistency model. Numbers are transaction indices. */
 export interface ModelProof {
-  /** `cycle`: an ordering cycle. `search`: an exhaustive search failed. Otherwise, the kind of invalid read. */
+  /**
+   * The kind of proof. `cycle`: the ordering constraints form a cycle. `search`: an exhaustive search found no valid
+   * order. Any other value names the kind of invalid read that was found.
+   */
   readonly kind: 'cycle' | 'search' | InvalidRead['kind'];
   readonly operations: readonly number[];
   readonly blame: number;
   readonly cycle: readonly OrderEdge[];
-  /** The edges from which the cycle's `overwrite` edges were inferred. */
+  /** The evidence for the `overwrite` edges in `cycle`: the other edges from which they were inferred. */
   readonly support: readonly OrderEdge[];
 }
 
@@ -37,7 +40,8 @@ export function proofOf(
 ): ModelProof {
   let members = membersOf(transactions, contradiction);
   let found: EdgeCycle | null = null;
-  // Drop large spans first, starting from the end, since a proof from early transactions is clearest.
+  // Shrink the proof by removing runs of transactions while the violation remains. Try long runs first, and the latest
+  // ones first, because a proof made of early transactions is easiest to follow.
   let work = 0;
   for (let span = members.length >> 1; span > 0; span >>= 1) {
     for (let end = members.length; end > 0 && work < SHRINK_BUDGET; end -= span) {
@@ -50,7 +54,8 @@ export function proofOf(
     }
   }
   const left = subHistory(transactions, members);
-  // Rechecking uses a smaller search budget and may find nothing; the violation is then reported without a cycle.
+  // If shrinking removed nothing, check the remaining transactions again to find their cycle. That check has a smaller
+  // search budget and may fail; the violation is then reported without a cycle.
   found ??= judge(new SessionDependencies(left)) ?? { edges: [], cycle: [] };
   const { cycle, support } = unfolded(left, found);
   const readers = cycle.flatMap(({ why, from, to, reader }) => {
@@ -67,7 +72,10 @@ export function proofOf(
   return reindexProof(proof, members);
 }
 
-/** Restricts a history to `members`, dropping reads of values written by other transactions. */
+/**
+ * Keeps only the transactions whose indices are in `members`. Reads of values written by the removed transactions are
+ * dropped too, since the writes that explain them are gone.
+ */
 export function subHistory(
   transactions: readonly WeakModelTransaction[],
   members: readonly number[],
@@ -120,7 +128,10 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
   return [...members].toSorted(ascending);
 }
 
-/** Returns the cycle and the edges that justify it: the premises of inferred edges, and reads proving commits. */
+/**
+ * Returns the cycle together with the edges that support it. These are the edges from which its inferred edges were
+ * derived, and the reads that prove that a transaction of unknown outcome committed.
+ */
 function unfolded(
   all: readonly WeakModelTransaction[],
   { edges, cycle }: EdgeCycle,

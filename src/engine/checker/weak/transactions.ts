@@ -1,6 +1,6 @@
 /**
- * The input of the weak model checks: transactions in sessions. Each register operation is one transaction, and an
- * update both reads and writes. Values are only compared for equality.
+ * Input types for the checkers of weak consistency models: transactions grouped into sessions. Each register operation
+ * is one transaction; an update both reads and writes. Values are compared only for equality.
  */
 
 /** A key's value; null is the initial value. */
@@ -16,8 +16,8 @@ export interface WeakModelTransaction {
   readonly accesses: readonly TransactionAccess[];
   readonly session: number;
   /**
-   * False if the outcome is unknown. Such a transaction happened if its write was read; it follows its session's
-   * earlier transactions but need not precede the later ones.
+   * False if the transaction's outcome is unknown. It then counts as committed if someone read one of its writes. It is
+   * ordered after its session's earlier transactions, but not necessarily before the later ones.
    */
   readonly certain: boolean;
   /** Event indices of invocation and completion, for real-time checks. `end` is Infinity if unknown. */

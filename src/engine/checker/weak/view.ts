@@ -1,10 +1,16 @@
-/** One session's transaction order: the shared partial order plus its own edges, kept apart to avoid recomputing. */
+/**
+ * The order of transactions as one session sees it: the partial order shared by all sessions, plus this session's own
+ * edges. Those edges are stored separately, so that the shared order is never recomputed.
+ */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';
 
 interface Added {
   readonly edge: OrderEdge;
-  /** For each session, how many of its transactions this edge orders before `edge.to` (a vector clock). */
+  /**
+   * A vector clock. For each session, it counts the transactions of that session that must come before `edge.to`
+   * because of this edge.
+   */
   readonly clock: Int32Array;
 }
 
@@ -50,7 +56,10 @@ export class SessionView {
     );
   }
 
-  /** Propagates a new edge's clock to the added edges reachable from it, and detects cycles. */
+  /**
+   * Each added ordering edge has a vector clock of the operations that precede it. Merges the new edge's clock into
+   * every added edge that it leads to, and sets `broken` if this reveals a cycle.
+   */
   private propagate(newEdge: Added): void {
     const waiting = [newEdge];
     for (const next of waiting) {

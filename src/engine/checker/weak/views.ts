@@ -19,7 +19,10 @@ import { causality, overwritten } from './isolation.ts';
 import { PartialOrder } from './partial-order.ts';
 import { SessionView } from './view.ts';
 
-/** All edges forced by the reads, or a cycle among them. */
+/**
+ * The result of deriving every ordering edge that the reads imply: either all those edges or, if they contradict each
+ * other, a cycle among them.
+ */
 export type Saturated =
   | { readonly contradiction: EdgeCycle }
   | { readonly edges: readonly OrderEdge[] };
@@ -37,7 +40,8 @@ export function contradictionOfViews(
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
       const found = contradictionOfView(dependencies, shared, reads, []);
-      // Causal implies PRAM, so a session with a causal order needs no PRAM check.
+      // If this session has a valid causal order, it also satisfies PRAM (pipelined RAM), which is weaker. Skip to the
+      // next session.
       if (!found || memory === 'causal') {
         if (found) return found;
         continue;
@@ -59,7 +63,10 @@ interface Shared {
   readonly edges: readonly OrderEdge[];
 }
 
-/** The shared constraints for PRAM: session order, and each update after the version it read. */
+/**
+ * The ordering constraints that all sessions share under PRAM consistency. Each session's operations keep their order,
+ * and an update comes after the write of the version that it read.
+ */
 function pipelined(dependencies: SessionDependencies): Shared {
   const { size, keys, reads } = dependencies;
   const edges = dependencies.edges.filter(
@@ -76,7 +83,10 @@ function readsUntil({ before, reads }: SessionDependencies, last: number): reado
   return found.toReversed();
 }
 
-/** Adds the edges that one session's reads imply until none is new. Returns a cycle, or null. */
+/**
+ * Repeatedly adds the ordering edges that one session's reads imply, until no new edge appears. Returns a cycle if the
+ * edges contradict each other, and otherwise null.
+ */
 function contradictionOfView(
   dependencies: SessionDependencies,
   { order, edges }: Shared,
@@ -101,7 +111,10 @@ function contradictionOfView(
   return view.broken ? contradictionIn(dependencies.size, [...edges, ...view.edges]) : null;
 }
 
-/** Infers, to a fixed point, the edges that a single order for all reads must respect. */
+/**
+ * Adds the ordering edges that must hold if one total order is to explain all reads. New edges can force further ones,
+ * so it repeats until none is added or it finds a contradiction.
+ */
 export function saturateEdges(
   dependencies: SessionDependencies,
   happened: PartialOrder,
@@ -138,7 +151,10 @@ export function saturateEdges(
   }
 }
 
-/** Keeps only the minimal elements of the partial order; edges to the others would be redundant. */
+/**
+ * Picks a minimal element of `some` and drops the elements that it precedes. Ordering edges to the dropped elements
+ * would follow by transitivity anyway.
+ */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,

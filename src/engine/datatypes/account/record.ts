@@ -6,7 +6,10 @@ import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
 import type { ChangeContext, Kind, ChangeResult } from '../record.ts';
 
-/** `held`: reserved until the coordinator settles or undoes it. `busy`: rejected because of overload. */
+/**
+ * The status of a debit or credit on an account. `held` means that the amount is reserved until the transaction's
+ * coordinator commits or undoes it. `busy` means rejected because of overload.
+ */
 type PostingStatus = 'done' | 'held' | 'refused' | 'undone' | 'busy';
 
 export interface Posting {
@@ -14,7 +17,10 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How many extra times retries applied this debit or credit. An undo reverses only the original. */
+  /**
+   * The number of extra times that this debit or credit was applied because of retries. Undoing the posting reverses
+   * only its first application.
+   */
   readonly repeats?: number;
 }
 
@@ -61,7 +67,8 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // Only a `held` (reserved) posting can be settled. An undo is always recorded, since it may arrive first.
+    // A `settle` takes effect only on a posting that is still `held` (reserved). An `undo` is recorded even if the
+    // posting is unknown, because it may arrive before the request that it undoes.
     if (isSettled && posting?.fate !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));
@@ -85,7 +92,10 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/** Without idempotency keys, each retried debit or credit is applied again if the balance covers it. */
+/**
+ * A bank account without idempotency keys: a retry of a debit or credit that already succeeded is applied a second
+ * time, provided that the balance stays at or above zero.
+ */
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
@@ -95,7 +105,10 @@ const repeating: Kind['change'] = (seen, request, at) => {
   return contentOf({ balance: account.balance + first.amount, postings });
 };
 
-/** Injected bug: a retried debit or credit is applied again, and the repeat is not recorded. */
+/**
+ * An injected bug: the account forgets the ids of past operations, so a retried debit or credit changes the balance
+ * again. Its postings still list the operation only once.
+ */
 const forgets: Partial<Kind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
@@ -115,7 +128,8 @@ const forgetsUndos: Partial<Kind> = {
 
 export const account: Kind = {
   name: 'account',
-  // Only other services call an account; clients have no actions on it.
+  // Clients cannot act on an account directly, so `acts` is empty. Only other services call it, with the operations in
+  // `serves`.
   acts: [],
   serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
@@ -127,7 +141,10 @@ export const account: Kind = {
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/** Rupees spent from credits that a saga later cancelled: the overdraft that the account has without them. */
+/**
+ * The rupees that the account spent out of credits that a saga later cancelled. This is how far the account would have
+ * been overdrawn without those credits.
+ */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

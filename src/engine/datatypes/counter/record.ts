@@ -27,7 +27,10 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/** Amount provably lost: how far the counter is below the minimum that the acknowledged changes allow. */
+/**
+ * The amount that the counter has provably lost: how far its value is below the lowest value it could have if every
+ * acknowledged change had been applied.
+ */
 export function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],

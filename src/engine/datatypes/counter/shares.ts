@@ -27,9 +27,15 @@ interface SwitchSnapshots extends PnCounter {
 }
 
 interface Shared extends CounterState {
-  /** Counter snapshots from the last switch to a mode where replicas sell independently, if any. */
+  /**
+   * The replicas' counter values as of the last switch to a mode in which each replica sells its share of the stock
+   * independently. Absent if there was no such switch.
+   */
   readonly versions?: SwitchSnapshots;
-  /** Counter snapshots from the last switch to a replicated log, if any. */
+  /**
+   * The counter snapshots that replicas exchanged when the service last switched to a mode with a replicated log, such
+   * as Raft. Absent if it never has.
+   */
   readonly log?: SwitchSnapshots;
   readonly gifts?: RightsTransfers;
 }
@@ -49,12 +55,16 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
   return part + gain + netOf(state, replica) - netOf(then, replica);
 }
 
-/** The stock that a replicated log may sell: what remains, minus the shares of replicas not yet heard from. */
+/**
+ * How much stock may be sold after a switch to a replicated log (Raft). It is the remaining stock, less the shares of
+ * replicas that have not yet reported and so may have sold theirs.
+ */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Sell nothing: without all snapshots from the earlier mode switch, the other replicas' shares are unknown.
+  // `versions` collects one snapshot from each replica at an earlier mode switch. While any is missing, the other
+  // replicas' shares of the stock are unknown, so nothing may be sold.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
@@ -62,7 +72,10 @@ function commonIn(state: Shared): number {
   return unheard.reduce((sum, replicaId) => sum - partOf(state, replicaId, log.copies), left);
 }
 
-/** Merges snapshots from the same mode switch; otherwise the later switch wins. */
+/**
+ * Merges two sets of replica snapshots if they were taken at the same mode switch (`since`). Otherwise returns the set
+ * from the later switch.
+ */
 function joined(
   a: SwitchSnapshots | undefined,
   b: SwitchSnapshots | undefined,

@@ -7,19 +7,28 @@ import { greater, sums } from '../record.ts';
 import type { Counts } from '../record.ts';
 
 export interface RightsTransfers {
-  /** When the stock was last split into shares (0 for the initial split). Transfers from before that are void. */
+  /**
+   * The time at which the counter's value was last divided into per-replica spending rights, or 0 for the initial
+   * division. Transfers made before this time no longer count.
+   */
   readonly since: Micros;
   /** Total transferred, by (giver, receiver) pair. */
   readonly given: Counts;
 }
 
-/** Upper bound on a service's replicas, used to pack a pair into one number. */
+/**
+ * An upper bound on the number of replicas in a service. It is the multiplier that packs a (giver, receiver) pair of
+ * replica ids into one number.
+ */
 const PAIRS = 256;
 
 const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>
   transfers?.since === since ? transfers.given : [];
 
-/** Rights that a replica has received minus those it has given. */
+/**
+ * The spending rights of a bounded counter that a replica has received from other replicas, minus those that it has
+ * given away.
+ */
 export const gainOf = (
   transfers: RightsTransfers | undefined,
   since: Micros,
@@ -33,7 +42,10 @@ export const gainOf = (
     0,
   );
 
-/** Records transfers from `giver`. `amounts` is by receiver, in replica order. */
+/**
+ * Records that replica `giver` has transferred spending rights to other replicas. `amounts` lists each receiver and its
+ * amount, in replica order.
+ */
 export function give(
   transfers: RightsTransfers | undefined,
   since: Micros,

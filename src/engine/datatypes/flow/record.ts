@@ -1,6 +1,6 @@
 /**
- * Executes a multi-step payment from its state machine (`FlowTable`). Each key holds one customer's payments and
- * the stage of each, and is named like the customer's account: `service:name`.
+ * Executes multi-step payments according to their state machine (`FlowTable`). Each key stores one customer's payments
+ * and the stage that each has reached. The key has the same name as the customer's account: `service:name`.
  */
 import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
@@ -17,13 +17,19 @@ export interface Payment<Stage extends string = string> {
   readonly stage: Stage;
   /** Indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
-  /** Set once a call times out, if `failover` is on. Later calls then try another replica first. */
+  /**
+   * Set after a call to another service has timed out, if the `failover` option is on. The payment's later calls then
+   * start with a different replica of the called service.
+   */
   readonly late?: true;
   /** Set if a debit was declined for insufficient funds. The client is told so before other steps are undone. */
   readonly short?: true;
 }
 
-/** Maximum payments per key. None is ever deleted, so that a repeated request is not paid twice. */
+/**
+ * The most payments that one key can hold. A limit is needed because payments are never deleted: they are kept so that
+ * a repeated request is recognised and not paid twice.
+ */
 const MOST = 1000;
 const BACKOFF = [1_000_000, 2_000_000, 4_000_000, 8_000_000];
 
@@ -111,7 +117,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore a result that is no longer awaited. `pay-to` must return a copy of `seen` to keep old trace hashes valid.
+  // Ignore the result of a call that no payment is waiting for. For `pay-to` requests, return an equal copy instead of
+  // `seen` itself, because the trace hashes of existing runs depend on that.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -128,7 +135,8 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   if (result) return returned(table, seen, result);
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
-    // Record the cancellation, so that the payment does not start if it arrives later.
+    // The cancellation may arrive before its payment. Store a placeholder with the payment's id, so that the payment
+    // does not start if it arrives later.
     const mark = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
     return paymentIn(seen, mark.id) ? seen : contentOf(table, [...payments, mark]);
   }
@@ -160,7 +168,8 @@ const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   needs: (content, payer, asked, id) => {
     const request = actionFieldsOf(asked, 'pay-to');
     if (!request || paymentIn(content, id)) return [];
-    // An undo or commit goes to the same service as the call it refers to.
+    // List the services that the payment calls. Skip the undo and commit calls (those with `of`), because each goes to
+    // the same service as the call that it undoes or commits.
     return Object.values(calls).flatMap((call) =>
       call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
     );
@@ -215,7 +224,10 @@ export const terminal: Kind = {
       : {},
 };
 
-/** Base data type of multi-step payments; inert until the scenario supplies a state machine (`FlowTable`). */
+/**
+ * The data type for multi-step payments. It supports no operations until the scenario supplies the payment's state
+ * machine (`FlowTable`).
+ */
 export const flow: Kind = {
   name: 'flow',
   initial: (data) => ({ data }),

@@ -7,8 +7,8 @@ import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * One attempt only, since the backoff exceeds the timeout. UPI (India's instant payments) must reply within 15 s (NPCI
- * circular, April 2025); we assume 6 s for each of its two banks.
+ * Retry policy for a single attempt: the 6 s timeout expires before the 12 s backoff. UPI (India's instant payments)
+ * must reply within 15 s (NPCI circular, April 2025); we assume 6 s for each of the two banks.
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
 /**
@@ -27,13 +27,17 @@ const ENDS = {
   paid: { reply: 'ok' },
   returned: { reply: 'returned' },
   refused: { reply: 'insufficient' },
-  // Nothing was debited: the payer's bank was overloaded, or the client cancelled the payment first.
+  // The payment ended before anything was debited, because the payer's bank was overloaded or the client cancelled it
+  // first.
   dropped: { reply: 'returned' },
 } as const;
 
 const crediting: FlowStage = { call: ['credit'], onOk: 'paid', onDeclined: 'returning' };
 
-/** Debit, then credit. After a timeout a debit is undone, and a credit is retried until it is answered. */
+/**
+ * The state machine of a UPI (Indian instant payment) transfer: debit the payer, then credit the payee. A debit that
+ * times out is undone. A credit that times out is retried until it is answered.
+ */
 export const UPI_FLOW = {
   ...TRANSFER,
   calls: { debit, credit, refund },
@@ -92,7 +96,8 @@ export const TWO_PHASE = {
       onTimeout: 'freeing',
     },
     settling: { call: ['commit-debit', 'commit-credit'], ...UNTIL_ANSWERED, onOk: 'paid' },
-    // The abort is final, so the client gets its reply before the banks confirm.
+    // Abort stage of two-phase commit. The decision to abort is final, so the client is told at once, without waiting
+    // for the banks to confirm the refund and cancellation.
     freeing: { call: ['refund', 'cancel'], ...UNTIL_ANSWERED, reply: 'returned', onOk: 'returned' },
     ...ENDS,
   },
@@ -140,7 +145,10 @@ export const TERMINAL = {
   limit: { each: FLOOR_LIMIT, total: 2000, onExceeded: 'reversing' },
 } satisfies FlowTable;
 
-/** An outbox for batched bank transfers (NEFT): accepts an order at once and resends it until it is answered. */
+/**
+ * The steps of an outbox for batched bank transfers (India's NEFT). It accepts a transfer order at once, then resends
+ * the order until it gets a reply.
+ */
 export const ORDERS: FlowTable = {
   request: 'pay',
   calls: { order: { act: 'order' } },

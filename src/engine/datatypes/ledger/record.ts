@@ -11,7 +11,10 @@ export interface LedgerEntry {
   /** Change to the balance in rupees; negative for a payment. */
   readonly amount: number;
   readonly by: ReplicaId;
-  /** The entry that this one cancels, whichever of the two arrives first. */
+  /**
+   * The id of the entry that this one cancels. The cancellation applies even if it reaches a replica before that entry
+   * does.
+   */
   readonly undoes?: OperationId;
 }
 
@@ -20,7 +23,10 @@ export interface Ledger {
   readonly from: number;
   /** Sorted by id. */
   readonly entries: readonly LedgerEntry[];
-  /** If the balance is split into shares: a bounded counter of each replica's spending rights. */
+  /**
+   * How much each replica may still spend without coordination, as a bounded counter. Present only if the balance is
+   * split into per-replica shares.
+   */
   readonly rights?: Content;
 }
 
@@ -97,8 +103,8 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Limits the overdraft: a replica refuses a payment if its payments not yet confirmed by all other replicas would
- * exceed `limit`. A replicated log sees all payments and needs no limit.
+ * Limits how far a balance can be overdrawn. A replica refuses a payment if the total of its own payments that some
+ * other replica has not confirmed would exceed `limit`. A replicated log needs no limit.
  */
 const within = (limit: number): Partial<Kind> => ({
   needsOthers: true,
@@ -132,7 +138,10 @@ function sharedOut(rights: Kind): Partial<Kind> {
   };
 }
 
-/** Creates the ledger type. `rights` is the bounded counter used when the balance is split into shares. */
+/**
+ * Creates the ledger data type. `rights` is the bounded-counter data type, which the ledger uses when each replica may
+ * spend only its own share of the balance.
+ */
 export const ledgerWith = (rights: Kind): Kind => ({
   name: 'ledger',
   only: ['pay', 'add'],
@@ -143,10 +152,12 @@ export const ledgerWith = (rights: Kind): Kind => ({
   join,
   missing: (content, request) =>
     request.filter(({ id, outcome }) => outcome === 'ok' && !has(content, id)).length,
-  // The spending limit applies only if replicas merge their ledgers instead of overwriting them.
+  // Adapts the ledger to a key's settings. A spending `limit` takes effect only when replicas merge their ledgers
+  // (`join` is 'merge') instead of overwriting each other's.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // Empty `serves`: debits from other services' payment flows would bypass the spending limit.
+    // `serves` lists the actions that other services may call on this ledger. It is emptied here, because their debits
+    // would bypass the spending limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

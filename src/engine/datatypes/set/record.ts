@@ -27,7 +27,8 @@ const changedBy =
     }
     const removed = actionFieldsOf(change, 'remove');
     if (!removed) return null;
-    // If the client has never read the set, the remove applies to the current state.
+    // A remove deletes only what the client saw in its last read of the set (`at.shown`). If the client has never read
+    // the set, the current state is used instead.
     const shown = at.shown ? stateOf(at.shown) : state;
     return contentOf(remove(state, String(removed['item']), shown));
   };

@@ -9,7 +9,10 @@ import { lacking } from './required-items.ts';
 import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
 import type { OrSet } from './state.ts';
 
-/** The state is an OR-set of versions, each stored as the JSON of its sorted items. */
+/**
+ * The state is an observed-remove set (OR-set) whose elements are the concurrent versions of the user's set. Each
+ * version is stored as the JSON of its sorted items.
+ */
 const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
 const versionsIn = (state: OrSet): readonly (readonly string[])[] =>
   listed(state).map((version) => JSON.parse(version) as string[]);

@@ -37,7 +37,10 @@ export function remove(state: OrSet, item: string, shown: OrSet): OrSet {
   return { ...state, items: sorted(new Map(state.items).set(item, left)) };
 }
 
-/** Merges two sets. A tag on only one side is dropped if the other side has already seen it. */
+/**
+ * Merges two observed-remove sets. If one set has seen an add's tag but no longer holds it, the item was removed or
+ * added again there, so the merged set drops that tag.
+ */
 export function join(a: OrSet, b: OrSet): OrSet {
   const names = new Set([...a.items, ...b.items].map(([name]) => name));
   const items = new Map<string, readonly ChangeTag[]>();

@@ -30,7 +30,10 @@ function written(
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/** Counts insertions of a string. `letters` is in creation order, so later edits never split one. */
+/**
+ * Counts how many times the string `textKind` was inserted. `letters` is in order of creation, not reading order, so an
+ * inserted string stays contiguous even if later edits split it in the text.
+ */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
@@ -38,8 +41,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts acknowledged characters that are missing; tombstones count as present. Counts by character and by inserted
- * string and takes the larger, since either can miss a loss.
+ * Counts acknowledged characters that are missing from the text; deleted ones (tombstones) count as present. It counts
+ * both per character and per inserted string and returns the larger, as either alone can overlook a loss.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -85,7 +88,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Ids of the characters that the client saw, which its positions index. Last-writer-wins may have dropped some.
+    // An edit's positions refer to the text as the client saw it, so list the ids of the characters in that text.
+    // Characters that last-writer-wins has since discarded are left out.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

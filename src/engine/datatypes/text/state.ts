@@ -97,7 +97,8 @@ function placeAfter(
   if (!isTaken) return { parent: after, side: 'right' };
   const all = read(letters);
   const place = after === null ? -1 : all.findIndex((letter) => isTag(letter.tag, after));
-  // `after` already has a right child, so attach to the left of the next character, which must exist.
+  // The text is a tree of characters, and `after` already has a right child. So the new character becomes the left
+  // child of the character that follows `after` in the text, which is sure to exist.
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
@@ -136,7 +137,10 @@ export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
   return joined;
 }
 
-/** Injected bug: inserts the characters that `a` lacks at their index in `b`, so merge order matters. */
+/**
+ * A deliberately buggy merge of two texts. It inserts each character that `a` lacks at the index it has in `b`, so the
+ * result depends on the order of merging.
+ */
 export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
   const text = read(a);
   for (const [at, letter] of read(b).entries()) {

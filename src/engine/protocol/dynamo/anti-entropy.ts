@@ -42,7 +42,10 @@ export function onAntiEntropyTimer(step: DynamoStep): void {
   armAntiEntropy(step);
 }
 
-/** Replies with the children of the differing nodes, or with the versions at leaf level. */
+/**
+ * Handles Merkle tree nodes from a peer during anti-entropy. For nodes whose hashes differ from ours, replies with
+ * their children or, at leaf level, with the stored versions.
+ */
 export function onMerkle(
   step: DynamoStep,
   from: ReplicaId,

@@ -1,11 +1,17 @@
-/** Builds the journal record of an applied version. Replicas share cached records, which saves a sixth of memory. */
+/**
+ * Builds the journal record that says a replica applied a version. Records are cached, so replicas that apply the same
+ * version share one object. This cuts memory use by a sixth.
+ */
 import { clientOf } from '../../model.ts';
 import type { DynamoRecord, DynamoVersion } from './types.ts';
 
 type Applied = Extract<DynamoRecord, { kind: 'applied' }>;
 
 const CACHE_SIZE = 256;
-/** The latest record per client. Records are immutable, so sharing them is safe. */
+/**
+ * A cache of the most recent journal record for each client's writes. Replicas can safely share these records because
+ * they are immutable.
+ */
 const latest = new Array<Applied | undefined>(CACHE_SIZE);
 
 export function appliedRecord(version: DynamoVersion): Applied {

@@ -1,6 +1,6 @@
 /**
- * Records that `peer` has a version on disk, for data types that limit unreplicated changes. Not persisted: after a
- * crash, it is safe to assume that peers have nothing.
+ * Tracks which versions each peer has confirmed as being on its disk. Some data types need this to limit their
+ * unreplicated changes. It is not persisted, since after a crash it is safe to assume that peers have nothing.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { joinVersions, merges } from './crdt-versions.ts';
@@ -20,7 +20,7 @@ export function confirm(
   state.confirmed.set(key, known.with(peer, all));
 }
 
-/** The content that each other owner of the key is known to have; null where unknown. */
+/** For each other replica that owns `key`, the content that this replica knows it to hold, or null if that is unknown. */
 export const peerContentsOf = ({ state }: DynamoStep, key: Key): readonly (Content | null)[] =>
   walkOf(state.ring, key)
     .owners.filter((owner) => owner !== state.self)

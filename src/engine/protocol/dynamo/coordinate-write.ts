@@ -13,7 +13,10 @@ import type { Coordination, Placement, DynamoStep, Target, DynamoVersion, Write 
 
 type Writing = Extract<Coordination, { kind: 'writing' }>;
 
-/** Replicates a version, or refuses it before sending. `readFrom`: the replicas that an update read, if any. */
+/**
+ * Sends a new version to the key's replicas, or refuses the write at once if too few are reachable. For a
+ * read-modify-write, `readFrom` lists the replicas that answered its read.
+ */
 export function startWrite(
   step: DynamoStep,
   version: DynamoVersion,

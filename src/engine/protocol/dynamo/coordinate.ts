@@ -52,7 +52,8 @@ export function onOperationTimeout(step: DynamoStep, operation: OperationId): vo
       ? coordination.answers.map(({ from }) => from)
       : coordination.readFrom;
   out.note({ kind: 'timed-out', operation, key: op.key, phase: 'read', answered });
-  // An update that timed out in its read phase wrote nothing, so it definitely failed. A read reports `unknown`.
+  // The operation timed out while it was reading. An update has written nothing at that point, so it definitely failed.
+  // A plain read that times out is reported as `unknown`.
   const outcome = op.f === 'read' ? 'unknown' : 'failed';
   out.respond(operation, { outcome, why: 'timed-out', answeredBy: answered });
 }

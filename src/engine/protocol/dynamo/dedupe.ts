@@ -1,7 +1,6 @@
 /**
- * Deduplicates retries: a replica remembers each client's newest writes that it coordinated or stored. A client
- * retries only its latest write, so an older one that arrives late must not evict a newer one. Simplification: a
- * real store would give a retry a new timestamp.
+ * Deduplicates retries: a replica remembers each client's newest writes. A late, older write must not evict a newer
+ * one, since clients retry only their latest. Simplification: a real store would give a retry a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';
@@ -9,13 +8,22 @@ import type { DynamoVersion } from './types.ts';
 
 const PER_CLIENT = 16;
 
-/** Recent writes per client. Optimized for `add`, since every write is recorded and retries are rare. */
+/**
+ * Stores each client's recent writes, so that retries can be recognised. It favours a fast `add` over a fast lookup,
+ * because every write is added but retries are rare.
+ */
 export class RecentWrites {
   /** For each client, its row in `heads` and `versions`. Rows are numbered in order of first appearance. */
   private rows = new Map<ClientId, number>();
-  /** Two entries per client's row: the highest write id, and the number of writes added. */
+  /**
+   * Two numbers for each client: `heads[2 * row]` is the highest id among its writes, and `heads[2 * row + 1]` is how
+   * many of its writes have been added.
+   */
   private heads: number[] = [];
-  /** One ring buffer of `PER_CLIENT` versions per row, in id order. */
+  /**
+   * The last `PER_CLIENT` versions that each client wrote, ordered by id. Each client has its own ring buffer within
+   * this flat array.
+   */
   private versions: (DynamoVersion | undefined)[] = [];
 
   add(version: DynamoVersion): void {

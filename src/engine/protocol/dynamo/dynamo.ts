@@ -171,7 +171,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   numbers,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // The replicas that decide a key are its owners. The ring never changes, so `since` is always 0.
+  // A majority is counted among the key's owners on the hash ring. `since` identifies the membership configuration, and
+  // is always 0 because the ring never changes.
   deciders: (state, key) => ({ groups: [walkOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {

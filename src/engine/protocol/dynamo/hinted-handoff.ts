@@ -58,8 +58,8 @@ export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersi
 }
 
 /**
- * After a restart, resends all stored versions to all peers: staleness bounds need to know which writes were delivered,
- * and the crash lost that.
+ * After a restart, resends every stored version to all peers. Staleness bounds depend on knowing which writes each peer
+ * has received, and the crash erased that knowledge.
  */
 export function resendAllAfterRestart(step: DynamoStep): void {
   const { state, config, now } = step;

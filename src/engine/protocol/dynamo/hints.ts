@@ -11,10 +11,16 @@ export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
   latest: latest.map((byClient) => new Map(byClient)),
 });
 
-/** The id that acknowledges a hint. For a CRDT it hashes the state, so an old ack cannot delete a newer hint. */
+/**
+ * The id by which a replica acknowledges a hint (hinted handoff). For a CRDT it is a hash of the merged state, so that
+ * a late acknowledgement of an older state cannot delete a newer hint.
+ */
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
-/** Finds the hint that this version would replace. There is one hint per key for a CRDT, else one per write. */
+/**
+ * Finds the stored hint (hinted handoff) for `owner` that this version would replace. A CRDT keeps one hint per key;
+ * other data keeps one hint per write.
+ */
 export function hintLike(
   hints: HintStore,
   owner: ReplicaId,

@@ -5,7 +5,10 @@ import { ringUnder } from './placement.ts';
 import { walkOf } from './ring.ts';
 import type { DynamoConfig, DynamoRecord, DynamoVersion } from './types.ts';
 
-/** Converts a Raft version when a service switches to Dynamo. The Raft log gets its own version vector entry. */
+/**
+ * Converts a version held by Raft into a Dynamo version, when a service switches protocol. In the version vector, the
+ * Raft log counts as one extra writer with its own entry.
+ */
 function versionOf(
   held: HeldVersion,
   { members, kindOf }: DynamoConfig,
@@ -14,7 +17,8 @@ function versionOf(
 ): DynamoVersion {
   const { key, value, stamp } = held;
   if (kindOf(key).join) {
-    // Record a CRDT's content as a new change by this replica, so that it spreads to replicas that may lack it.
+    // The key is a CRDT whose content is inherited from before a mode switch. Record that content as a new change by
+    // this replica, so that it is replicated to any replica that lacks it.
     const before = held.merged ?? NO_HISTORY;
     const time = Math.max(at, (before[self] ?? 0) + 1);
     const merged = advanceVector(before, self, time);
@@ -26,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal when its service switches to Dynamo: it stores the keys it owns and keeps hints for the
- * rest. Values that the switch converts are also hinted to all other owners, to spread quickly.
+ * Builds a replica's journal when its service switches to Dynamo. It stores the keys that it owns and keeps hints for
+ * the rest. A value that the switch converts also gets hints for its other owners, so that it spreads quickly.
  */
 export function inherit(
   self: ReplicaId,

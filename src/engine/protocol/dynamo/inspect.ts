@@ -44,7 +44,10 @@ export interface DynamoInspection extends ReplicaInspection {
     readonly storedAt: Micros;
   })[];
   readonly hintCount: number;
-  /** Paxos state for display, limited to the acceptors with the highest ballots and the oldest proposers. */
+  /**
+   * The Paxos acceptor states to display. The list is truncated to those with the highest ballots, and `proposers` is
+   * truncated to the oldest ones.
+   */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;
   readonly proposers: readonly InspectedProposer[];

@@ -54,7 +54,10 @@ export function requirement(
   }
 }
 
-/** Returns the counts of the first quorum that `replicas` do not meet; null if all are met. */
+/**
+ * Finds the first quorum in `required` that `replicas` do not satisfy, and returns how many replicas it has and needs.
+ * Null if every quorum is satisfied.
+ */
 export function shortage(
   required: Requirement,
   replicas: readonly ReplicaId[],

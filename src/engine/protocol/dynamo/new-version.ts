@@ -42,7 +42,10 @@ function changeContext(
   return shown ? { ...at, shown } : at;
 }
 
-/** Applies an update to the version read. Returns the new version, the limit that it violates, or null if declined. */
+/**
+ * Applies an update to `read`, the version that the coordinator read. Returns the new version; or, if the update would
+ * exceed a limit, that limit; or null if the update is declined.
+ */
 export function changedVersion(
   step: DynamoStep,
   request: Request,
@@ -79,9 +82,9 @@ export function mergingVersion(
 }
 
 /**
- * Returns a timestamp that strictly increases per coordinator. Unless raw clocks (`bareClock`) or client
- * timestamps are configured, it also exceeds every timestamp held or read for the key, so the write wins despite
- * clock skew.
+ * Returns a write's timestamp, higher than any that this coordinator gave before. By default it also exceeds every
+ * timestamp held or read for the key, so the write wins despite clock skew. `bareClock` and client timestamps turn that
+ * off.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

@@ -16,7 +16,7 @@ export type PaxosNote =
   | (Attempt & { readonly kind: 'paxos-finishing'; readonly version: VersionId })
   /** The proposer found that an earlier Paxos attempt had already decided this operation. */
   | (Attempt & { readonly kind: 'paxos-recognised' })
-  /** The read round returned the version `read`, from which the proposal was computed. */
+  /** The proposer sent its proposal. `read` is the version that it read beforehand and computed the proposal from. */
   | (Attempt & {
       readonly kind: 'paxos-proposed';
       readonly read: VersionId;

@@ -29,7 +29,10 @@ export function regionOf(config: DynamoConfig): RegionOf {
   return (replica) => config.regions[replica] ?? '';
 }
 
-/** The initial proximity order, used until round trips have been measured. */
+/**
+ * Ranks the other replicas by nearness: those in this replica's region first, then the rest. This ranking is used until
+ * round-trip times have been measured.
+ */
 export function ownRegionFirst(self: ReplicaId, config: DynamoConfig): DynamoState['nearness'] {
   const region = regionOf(config);
   const isNear = (replica: ReplicaId): boolean => region(replica) === region(self);

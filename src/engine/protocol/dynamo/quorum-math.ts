@@ -45,7 +45,8 @@ export function leastOverlap(
   owners: readonly ReplicaId[],
   region: RegionOf,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
-  // Pick the quorum that is tied to regions first; the other can then avoid its replicas to minimize overlap.
+  // If only the read quorum is restricted by region, swap the two and choose it first. The unrestricted quorum can then
+  // avoid its replicas, which gives the least overlap.
   if (isAnywhere(write) && !isAnywhere(read)) {
     const swapped = leastOverlap(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };

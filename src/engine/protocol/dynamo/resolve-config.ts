@@ -34,7 +34,10 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
   });
 }
 
-/** The commit log mode. Staleness bounds force `batch`, since they assume that no acknowledged write is lost. */
+/**
+ * Returns the commit log mode. If staleness is tracked (`age` or `darkAfter`), the mode is always `batch` (sync before
+ * acknowledging), because staleness bounds assume that no acknowledged write is lost.
+ */
 function resolveCommitLog({
   age,
   darkAfter,

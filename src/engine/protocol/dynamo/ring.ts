@@ -49,7 +49,7 @@ export function ringOf(
 export interface PreferenceList {
   readonly owners: readonly ReplicaId[];
   readonly standIns: readonly ReplicaId[];
-  /** Indexed by replica id. */
+  /** For each replica id, true if that replica is one of the key's owners. */
   readonly isOwner: readonly boolean[];
 }
 

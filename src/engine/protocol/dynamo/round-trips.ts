@@ -29,7 +29,8 @@ export function measureRoundTrip(
 ): void {
   let { roundTrip, spread } = state.ways[from]!;
   if (echo !== null && held > suspectAfter) {
-    // The peer has not heard from us for longer than `suspectAfter`, so rank it as the farthest.
+    // `held` is the time since the peer last heard from this replica. It exceeds the failure-detection timeout, so
+    // treat the peer as the farthest replica instead of using this measurement.
     roundTrip = FAR;
     spread = 0;
   } else if (echo !== null) {
@@ -47,7 +48,10 @@ export function rankOf({ self, nearness }: DynamoState, replica: ReplicaId): num
   return replica === self ? -1 : nearness.findIndex((group) => group.includes(replica));
 }
 
-/** Re-ranks peers by round-trip time, ignoring differences within jitter so that cached placements stay valid. */
+/**
+ * Re-ranks the peers by round-trip time and clears the cached replica placements. Does nothing if the ranking is still
+ * right to within jitter, so that the cache is rarely cleared.
+ */
 export function keepInOrder(state: DynamoState): void {
   if (isInOrder(state)) return;
   state.nearness = grouped(state);
@@ -57,7 +61,10 @@ export function keepInOrder(state: DynamoState): void {
 const atLeast = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip - spread;
 const atMost = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip + spread;
 
-/** True if `nearness` still matches the measured round-trip times, allowing for jitter. */
+/**
+ * True if `nearness`, the peers grouped from nearest to farthest, is still in the order of the measured round-trip
+ * times, allowing for jitter.
+ */
 function isInOrder({ ways, nearness }: DynamoState): boolean {
   let nearest = Infinity;
   for (let i = nearness.length - 1; i >= 0; i -= 1) {

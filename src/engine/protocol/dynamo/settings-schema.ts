@@ -31,7 +31,10 @@ export interface DynamoScenarioSettings {
   suspectAfter?: Micros;
   heartbeat?: Micros;
   stamp?: 'coordinator' | 'client';
-  /** If true, a coordinator timestamps writes with its clock as is, even if it holds a later timestamp. */
+  /**
+   * If true, a coordinator timestamps a write with the plain reading of its clock. It does so even if it already stores
+   * a version with a later timestamp, which will then win over the new write.
+   */
   bareClock?: boolean;
   /**
    * Which replica coordinates. `any-replica` (default): the one the client asks, owner or not. `member`: an owner
@@ -39,8 +42,9 @@ export interface DynamoScenarioSettings {
    */
   coordinator?: 'member' | 'any-replica' | 'outside';
   /**
-   * Delay after which an unfinished read asks one more replica, or a blocking repair goes to the other owners.
-   * Absent or 0 means never. "50p" to "99.9p" means that percentile of the coordinator's recent reads.
+   * After this delay, an unfinished read asks one more replica, and a blocking read repair goes to the key's other
+   * replicas. Absent or 0 means never. "50p" to "99.9p" mean that percentile of the coordinator's recent read
+   * latencies.
    */
   speculativeRetry?: Micros | Percentile;
   /**
@@ -54,7 +58,8 @@ export interface DynamoScenarioSettings {
   /** Sync interval of a periodic commit log. */
   commitLogInterval?: Micros; // Default: 10 s, as in Cassandra.
   /**
-   * If true, replies state a staleness bound. Requires full replication, and forces a sync before each acknowledgement.
+   * If true, each reply says how stale its data can be at most. This requires every replica to store every key, and
+   * makes replicas sync to disk before each acknowledgement.
    */
   age?: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Absent means no limit. */
@@ -95,7 +100,10 @@ export const dynamoSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
 
-/** Rejects staleness bounds unless every host stores every key, which computing them requires. */
+/**
+ * Rejects the staleness settings (`age`, `darkAfter`) if some host does not store every key, because staleness can be
+ * computed only under full replication.
+ */
 function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
   const { age, darkAfter, n, perRegion, coordinator } = settings as DynamoScenarioSettings;
   const boundSetting = age === true ? 'age' : darkAfter !== undefined && 'darkAfter';

@@ -20,7 +20,10 @@ export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
   reckonedAt: 0,
 });
 
-/** Cancels speculation and records the latency of a read that began at `since`. */
+/**
+ * Called when a read is answered. Cancels its speculative retry timer. If the retry delay is a percentile of read
+ * latency, also records how long this read took since it began at `since`.
+ */
 export function readIsAnswered(step: DynamoStep, operation: OperationId, since: Micros): void {
   const { state, config, steady, out } = step;
   if (config.speculativeRetry === 0) return;
@@ -36,7 +39,10 @@ export function armSpeculation(step: DynamoStep, operation: OperationId): void {
   if (patience > 0) step.out.setTimer(`operation/${operation}/more`, patience, patience);
 }
 
-/** The speculation delay in µs; 0 means never. A percentile is recomputed once per read timeout, as in Cassandra. */
+/**
+ * How long, in µs, a read waits before it also asks another replica (speculative retry); 0 means never. If the setting
+ * is a latency percentile, it is recomputed once per read timeout, as in Cassandra.
+ */
 function speculationDelay({ state, config, steady }: DynamoStep): Micros {
   const { speculativeRetry, readTimeout } = config;
   if (typeof speculativeRetry === 'number') return speculativeRetry;

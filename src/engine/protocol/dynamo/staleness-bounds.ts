@@ -50,7 +50,10 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/** The time, on `peer`'s clock, up to which `peer` has all of this replica's writes; null if unknown. */
+/**
+ * Returns a time such that `peer` has received every write that this replica made before it, or null if unknown. The
+ * time is converted to `peer`'s clock.
+ */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;
@@ -59,11 +62,15 @@ export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId):
     (least, debt) => (debt.owner === peer && !isForgotten ? Math.min(least, debt.since) : least),
     steady,
   );
-  // Convert `since` to the peer's clock, erring early: the peer's clock read at least `sentAt` at our time `heardAt`.
+  // Convert `since` from our clock to the peer's. The peer's clock read at least `sentAt` when ours read `heardAt`, so
+  // the result can be too early but never too late.
   return since === NEVER ? null : sentAt + since - heardAt;
 }
 
-/** Records that this replica has all of `from`'s writes up to `upTo`. Never moves backwards. */
+/**
+ * Records that this replica has received all writes that replica `from` made up to the time `upTo`. The recorded time
+ * never decreases.
+ */
 export function recordUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
   state.upTo[from] = Math.max(state.upTo[from]!, upTo);
 }

@@ -56,8 +56,8 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * Who timestamps writes. `coordinator`: its clock, raised above every timestamp it holds for the key. `client`: the
-   * raw clock, with ties broken by client. Simplification: a client uses its replica's clock.
+   * Who assigns write timestamps. A `coordinator` uses its clock, but stays above every timestamp that it holds for the
+   * key. A `client` uses the raw clock (for simplicity, its replica's), and ties are broken by client.
    */
   readonly stamp: 'coordinator' | 'client';
   /** If true, a coordinator timestamps writes with its clock as is, like Cassandra, ignoring stored timestamps. */
@@ -128,7 +128,10 @@ export interface Hint {
 export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
-  /** By owner and client: the highest write id ever hinted. A higher id needs no duplicate check. */
+  /**
+   * The highest write id ever stored as a hint, indexed by the replica that the hint is for and then by client. A write
+   * with a higher id cannot be a duplicate, so it needs no check.
+   */
   readonly latest: Map<ClientId, VersionId>[];
 }
 
@@ -144,7 +147,10 @@ export interface UndeliveredVersion {
 export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly sentAt: Micros;
-  /** Echoes `sentAt` of the receiver's last heartbeat, if any. `held` is how long ago that heartbeat arrived. */
+  /**
+   * The `sentAt` of the last heartbeat that came the other way, echoed back to measure the round trip; null if none
+   * came. `held` is the time since that heartbeat arrived.
+   */
   readonly echo: Micros | null;
   readonly held: Micros;
   /** The receiver has all of the sender's writes up to this time, in the receiver's monotonic clock. */
@@ -218,16 +224,25 @@ export interface Declined {
   readonly reply: Reply;
 }
 
-/** A write's destination `replica`, and the `owner` on whose behalf it stores the write. */
+/**
+ * One destination of a write. `replica` receives it on behalf of `owner`; the two differ when `replica` is a fallback
+ * for an unreachable owner.
+ */
 export interface Target {
   readonly replica: ReplicaId;
   readonly owner: ReplicaId;
 }
 
 export interface Placed {
-  /** Live replicas that receive the write, each for itself or for an unreachable owner. */
+  /**
+   * The live replicas that receive the write. Each is either an owner of the key, or a fallback that stores the write
+   * for an unreachable owner.
+   */
   readonly targets: readonly Target[];
-  /** Unreachable owners without a fallback. The coordinator stores hints for them. */
+  /**
+   * The key's owners that are unreachable and for which no fallback replica was found. The coordinator itself stores
+   * hints for them.
+   */
   readonly unplaced: readonly ReplicaId[];
 }
 
@@ -235,7 +250,10 @@ export interface Placed {
 export interface Placement extends Placed {
   /** The live replicas that serve the key, nearest first. */
   readonly live: readonly ReplicaId[];
-  /** The quorums that the read and write levels require, counted over the owners. */
+  /**
+   * The quorums that the configured read and write consistency levels require, computed from the replicas that own the
+   * key.
+   */
   readonly required: { readonly read: Requirement; readonly write: Requirement };
   /** For reads and for writes: the nearest live replicas that are just enough for a quorum. */
   readonly enough: { readonly read: readonly ReplicaId[]; readonly write: readonly ReplicaId[] };
@@ -273,14 +291,17 @@ export type Coordination =
       readonly newest: DynamoVersion;
       readonly age: Micros;
       readonly readFrom: readonly ReplicaId[];
-      /** The replicas that need no further repair. */
+      /** The replicas known to hold the newest version, which this read repair no longer has to update. */
       readonly upToDate: readonly ReplicaId[];
     }
   | {
       readonly kind: 'writing';
       readonly write: Write;
       readonly acked: readonly ReplicaId[];
-      /** True once the client has its reply. Late acknowledgements still decide who needs a hint. */
+      /**
+       * True once the client has been sent its reply. Later acknowledgements are still collected, because they
+       * determine which replicas need a hinted handoff.
+       */
       readonly answered: boolean;
     };
 
@@ -299,7 +320,10 @@ export interface ReadTimes {
   /** Ring buffer of the latest read latencies. */
   readonly recent: Micros[];
   count: number;
-  /** The current delay before a speculative retry. `reckonedAt` is when it was computed. */
+  /**
+   * `patience` is how long a read currently waits before it also asks another replica (a speculative retry).
+   * `reckonedAt` is when that delay was last computed.
+   */
   patience: Micros;
   reckonedAt: Micros;
 }
@@ -309,15 +333,24 @@ export interface DynamoState {
   readonly peers: readonly ReplicaId[];
   readonly ring: Ring;
   readonly store: Map<Key, DynamoVersion>;
-  /** By key: the join of the version vectors of everything this replica has held. */
+  /** For each key, the merged version vector of all versions of that key that this replica has ever held. */
   readonly contexts: Map<Key, VersionVector>;
   /** Hints for other replicas, stored apart from `store` (Dynamo §4.6). */
   readonly hints: HintStore;
-  /** Versions that peers are not known to have. Tracked only with staleness bounds. The list is immutable. */
+  /**
+   * The versions that some peer is not yet known to have. They are tracked only if staleness bounds are configured. The
+   * array is replaced rather than mutated.
+   */
   debts: readonly UndeliveredVersion[];
-  /** By key and replica: the version it is known to have. Tracked only for data types that need it. */
+  /**
+   * For each key, the version that each replica is known to hold. It is tracked only for data types that need to know
+   * what other replicas have confirmed.
+   */
   readonly confirmed: Map<Key, readonly (DynamoVersion | null)[]>;
-  /** By peer: this replica has all of that peer's writes up to this monotonic time. */
+  /**
+   * For each peer, a time on this replica's monotonic clock. This replica has every write that the peer made up to that
+   * time.
+   */
   readonly upTo: Micros[];
   /** Each client's latest writes seen here, so that a retry keeps its original timestamp. */
   readonly remembered: RecentWrites;
@@ -334,7 +367,10 @@ export interface DynamoState {
   readonly ways: PeerRoute[];
   /** All peers in groups of equal distance, nearest first. */
   nearness: readonly (readonly ReplicaId[])[];
-  /** Placement cache by key. Replaced when the suspected set or the proximity order changes. */
+  /**
+   * Caches which replicas each key's requests are sent to. The cache is discarded when the set of suspected peers or
+   * the order of peers by distance changes.
+   */
   placements: Map<Key, Placement>;
   placedUnder: DynamoConfig;
   readonly readTimes: ReadTimes;

@@ -53,7 +53,8 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { suspectAfter: 18_000_000, heartbeat: 1_000_000 } },
   },
   {
-    // Cassandra, TableParams.java: speculative_retry is 99p.
+    // Cassandra's default `speculative_retry` is 99p (TableParams.java): a read asks one more replica once it has taken
+    // longer than the 99th percentile.
     id: 'speculation',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -85,7 +86,8 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { bareClock: true } },
   },
   {
-    // Dynamo runs anti-entropy automatically (§4.7); Cassandra only on `nodetool repair`.
+    // Turn anti-entropy off to match Cassandra, which runs it only on `nodetool repair`. The Dynamo paper (§4.7) runs
+    // it automatically.
     id: 'trees',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -93,7 +95,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { antiEntropyInterval: 0 } },
   },
   {
-    // Cassandra, HintsService.startDispatch: hints are sent every 10 s, not when a node returns.
+    // Cassandra sends hints on a 10 s timer, not as soon as a node comes back (see its `HintsService.startDispatch`).
     id: 'hints',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -113,13 +115,17 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
 /** The usual replication factor of real deployments. */
 const USUAL_REPLICATION = 3;
 
-/** Returns settings for three replicas per key, or null if the service's settings or levels forbid it. */
+/**
+ * Returns settings that give each key three replicas, either in total or in each region. Returns null if the service's
+ * other settings or its consistency levels do not allow that.
+ */
 function threeReplicas(
   setup: ProtocolSetup,
   where: 'in all' | 'in each region',
 ): DynamoScenarioSettings | null {
   const { n, perRegion, age, darkAfter } = setup.settings as DynamoScenarioSettings;
-  // Staleness bounds need a replica on every host (see settings-schema.ts).
+  // `age` and `darkAfter` bound a replica's staleness, which requires a replica on every host (see settings-schema.ts).
+  // So the key cannot be limited to three replicas.
   if (age === true || darkAfter !== undefined) return null;
   // Keep the scenario's own `n` or `perRegion`; the two are mutually exclusive.
   if (n !== undefined) return { n };

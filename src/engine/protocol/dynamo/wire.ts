@@ -59,7 +59,10 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
   return { kind: 'pass-back', id: message.request.id, reply };
 }
 
-/** True for messages that the network must not duplicate: one copy could be refused while the other is applied. */
+/**
+ * True for a forwarded client request and for its reply, which the network must not duplicate. With two copies of a
+ * request, one could be refused while the other is applied.
+ */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 
@@ -98,7 +101,10 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/** The fields to hash into the run's trace, as a fast path for common messages; null for the others. */
+/**
+ * Returns a common message's numeric fields, which are a fast way to add the message to the run's trace hash. Returns
+ * null for messages that have no such fast path.
+ */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   if (message.kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;

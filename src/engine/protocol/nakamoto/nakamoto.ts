@@ -58,7 +58,10 @@ export interface NakamotoState {
 interface Types {
   State: NakamotoState;
   Config: NakamotoConfig;
-  /** One journal record per message received, so that replay after a restart makes the same chain choices. */
+  /**
+   * The blocks received in one message are journaled as one record. Replay after a restart then sees them in the same
+   * groups, and so chooses the same chain.
+   */
   Record: { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] };
   Timer: NakamotoTimer;
   Message: NakamotoMessage;
@@ -190,8 +193,8 @@ function settle(state: NakamotoState, out: Out<Types>): void {
 }
 
 /**
- * Bitcoin paper, step 6: "Nodes express their acceptance of the block by working on creating the next block in the
- * chain."
+ * Stores new blocks and switches to their chain if it is longer. Bitcoin paper, step 6: "Nodes express their acceptance
+ * of the block by working on creating the next block in the chain."
  */
 function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<Types>): void {
   const fresh = blocks.filter(({ id }) => !state.blocks.has(id));
@@ -284,7 +287,8 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // Rank all chains equally, since any may still win: a payment is lost only if no replica's chain has it.
+  // Every replica's chain gets the same rank, because any of them may still become the longest. A payment therefore
+  // counts as lost only if no replica's chain contains it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -307,7 +311,8 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop double spends after each replayed record, or a later deposit would revive a rejected payment.
+      // Drop unaffordable payments from the mempool after every replayed journal record, not only at the end. Otherwise
+      // a later deposit could fund a payment that had already been rejected.
       dropConflicts(state);
     }
     return state;

@@ -73,7 +73,10 @@ function inspect(state: NakamotoState): NakamotoInspection {
   return { protocol: 'nakamoto', ...shown, confirmed, stale: others.length };
 }
 
-/** Block intervals to allow for the next block to resolve a fork. Only one wait in a million is longer. */
+/**
+ * How many mean block intervals to wait for the next block, which resolves a fork. Mining times are exponential, so
+ * only about one wait in a million (e^-14) is longer.
+ */
 const INTERVALS = 14;
 
 export const nakamoto = {

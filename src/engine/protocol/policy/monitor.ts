@@ -16,7 +16,10 @@ interface Interval {
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /** By peer: when its last message arrived. `awaited` holds the send time of each request it has yet to answer. */
+  /**
+   * `heardAt[peer]` is when the last message from that peer arrived. `awaited[peer]` holds the send time of each
+   * request that the peer has not answered yet.
+   */
   readonly heardAt: Micros[];
   readonly awaited: Map<OperationId, Micros>[];
 }
@@ -57,7 +60,10 @@ export function countReply(
   intervals.at(-1)![now - sentAt > lateAfter ? 'late' : 'timely']++;
 }
 
-/** Ends the current interval, and returns the averages over the window. */
+/**
+ * Ends the current monitoring interval. Returns the requests per second (`load`) and the fraction of late replies
+ * (`late`), averaged over the most recent intervals.
+ */
 function closeInterval(
   { awaited, intervals }: Monitor,
   config: PolicyConfig,

@@ -1,7 +1,10 @@
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 
-/** The measurements on which a replica based its choice of policy rule. Unused ones are absent. */
+/**
+ * The measurements from which a replica chose which rule of its adaptive policy to apply. A measurement that the policy
+ * does not use is absent.
+ */
 export interface Signals {
   readonly load?: number;
   readonly late?: number;

@@ -84,7 +84,8 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // Already the leader, so change the voters at once. With `yields`, another replica's takeover wins over this one.
+  // This replica is already the leader, so the takeover only changes the voters and needs no delay. `yields` makes it
+  // lose to a competing takeover by another replica.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 
@@ -101,7 +102,8 @@ export function createPolicyWrapper(
     return kind === 'request' || kind === 'copy';
   };
 
-  // One cached configuration object per rule, because the protocol may cache by its configuration's identity.
+  // Derive each rule's configuration once and reuse that object, because the wrapped protocol may use the object's
+  // identity as a cache key.
   const derived = new WeakMap<RuleInForce, { readonly from: object; readonly config: object }>();
   const configUnder = (rule: RuleInForce | null, from: object): object => {
     if (!withLevels || (rule?.read ?? rule?.write) === undefined || !rule) return from;

@@ -20,7 +20,8 @@ export interface RuleCondition {
   /** Fraction of this replica's requests to other replicas that got no reply within `lateAfter`. */
   late?: number;
   /**
-   * Peers that have been silent for `silentAfter`: either a minimum count, or a list of hosts that must all be silent.
+   * Matches when peers have not been heard from for `silentAfter`. A number means at least that many peers; a list
+   * means all of the listed hosts.
    */
   silent?: number | string[];
   silentAfter?: Micros;
@@ -39,7 +40,10 @@ export interface PolicyRule {
   refuse?: true;
   /** When the rule becomes active, requests a membership change to these voters, like the `members` intervention. */
   members?: string[];
-  /** When the rule becomes active, the replica forces itself to lead `members` (or only itself) after `delay`. */
+  /**
+   * If set, the replica forces a takeover when the rule becomes active: after `delay`, it is the leader without an
+   * election. The voters are then itself plus any `members`.
+   */
   takeover?: true;
   delay?: Micros;
 }
@@ -57,7 +61,10 @@ export interface PolicySettings {
 }
 
 const optional = v.exactOptional;
-/** Schema for a policy's durations. Its bounds keep the numbers of timers, health checks and stored intervals small. */
+/**
+ * The schema for a duration in an adaptive policy: 30 ms to 60 s. These bounds limit how many timers, health checks and
+ * stored intervals a policy can need.
+ */
 const interval = micros(30_000, 60_000_000);
 const hosts = listSchema(id, LIMITS.hosts, 1);
 

@@ -183,7 +183,8 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // The whole log is committed, so no pending append will tell followers the commit index. Broadcast it now.
+  // Followers normally learn the commit index from the next AppendEntries. With the whole log committed, none is due,
+  // so broadcast the index now.
   replicate(state, lead, context, serves);
   return true;
 }

@@ -36,7 +36,10 @@ export function breakerStateOf(
   return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
 }
 
-/** The breaker's state as stored: it stays `open`, even after its pause, until a trial request is admitted. */
+/**
+ * Returns the circuit breaker's stored state, without looking at the time. So a breaker whose pause has expired is
+ * still reported as `open` until it admits a trial request.
+ */
 export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.triesAt === null) return 'closed';
@@ -64,7 +67,8 @@ export function admitThroughBreakers(
     isOpen(breaker, now) || (breaker.trial !== undefined && isUnderWay(breaker.trial));
   if (known.some(([, breaker]) => bars(breaker))) return null;
   if (known.length === 0) return breakers;
-  // Make this request the trial, and block others for another `pause` unless it gets a reply.
+  // The circuit breakers are half-open, so this request becomes their trial request. They block other requests for
+  // another `pause`, unless the trial gets a reply first.
   const tried = known.map(
     ([service, one]) => [service, { ...one, triesAt: now + pause, trial: id }] as const,
   );

@@ -39,7 +39,10 @@ interface CallingState extends RaftState, AdmissionState {
 const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
-/** True if the operation is being committed, or is waiting for a call that has a timeout. */
+/**
+ * True if this leader is committing the operation, or if the operation is waiting for a call to another service and
+ * that call has a timeout (`patience`).
+ */
 function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
   return [...errands.values()].some(
@@ -56,7 +59,10 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-/** The pending calls to `service`, and its circuit breaker's state. Null unless this replica is the calling leader. */
+/**
+ * Returns this replica's pending calls to another `service`, and the state of its circuit breaker for that service.
+ * Only a leader makes calls, so this is null on any other replica.
+ */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
   if (!state.calledIn) return null;
@@ -89,7 +95,10 @@ function afterStep(
   if (keys.length > 0) armCallTimer(state.errands, now, out);
 }
 
-/** Wraps `raft` with calls to other services. `limits` caps the requests per second that need each service. */
+/**
+ * Wraps `raft` so that it can call other services. For each such service, `limits` gives the maximum number of requests
+ * per second that may depend on it.
+ */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,

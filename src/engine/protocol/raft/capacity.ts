@@ -1,4 +1,7 @@
-/** Wraps Raft with a limit on changes per second. Declines are logged, so that a retry gets the same reply. */
+/**
+ * Wraps Raft with a rate limit on changes per second. A change over the limit is declined, and the decline is written
+ * to the Raft log, so that a retry gets the same reply.
+ */
 import type { KindOf } from '../../datatypes/record.ts';
 import type { Input, Micros, Protocol, Request } from '../../model.ts';
 import { takeToken } from './token-bucket.ts';

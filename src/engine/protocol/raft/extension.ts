@@ -23,7 +23,8 @@ function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext
     if (message.kind !== 'forward' || !isDraining(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (input.kind === 'timeout') {
-    // The `ship` timer needs no handler: due entries are sent to learners after every input.
+    // The `ship` timer counts as handled without any action. It only wakes the replica: after every input, the log
+    // entries that are due are sent to the learners.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     open(state, context);
   } else if (input.kind === 'invoke') {
@@ -43,7 +44,8 @@ export const raftExtension: Extension = {
     answerOwnReads(state, context);
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
-    // A leader that was removed from the voters keeps leading until its leadership transfer is done.
+    // Skip membership changes while a leadership transfer waits for pending requests. A leader that was removed from
+    // the voters must keep leading until the transfer is done.
     if (!isDraining(state)) changeMembers(state, context);
     ship(state, context);
   },

@@ -1,15 +1,16 @@
 import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
 import type { Kind, KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
-import type { ClientId, HeldVersion, Key, OperationId, StateMachine, Value } from '../../model.ts';
+import type { ClientId, HeldVersion, Key, OperationId, Value } from '../../model.ts';
+import type { StateMachine } from '../state-machine/types.ts';
 import { hasJoined, isJoining } from './joining.ts';
 import { entryAt, termAt } from './log.ts';
 import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * At a mode switch, versions that never reached the Raft log must lose to logged ones, whose timestamps are terms (at
- * least 1). This factor scales them below 1 without losing precision.
+ * When Raft hands its data to another protocol, versions in its log use their term (at least 1) as timestamp. Versions
+ * that never reached the log must rank lower, so this factor scales their timestamps below 1, losslessly.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
@@ -43,7 +44,8 @@ export function exportVersions(
   const taken = isJoining(state) ? (applied as Merging).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
-    // If the entry was compacted, its term is unknown, so stamp it with the term of the first retained entry.
+    // Stamp the version with the term and index of the log entry that wrote it. If that entry was compacted away, its
+    // term is unknown, so use the term of the first remaining entry.
     const seen = replaced.get(version.key) ?? null;
     const left = {
       ...version,

@@ -1,19 +1,12 @@
 /**
- * Raft for a service that has just switched to it from another protocol. Each replica starts with an empty log and
- * sends its existing data to the leader as one entry. The leader serves requests once a majority has done so and the
- * other reachable replicas have had time to.
+ * Raft for a service that just switched from another protocol. Each replica starts with an empty log and sends its old
+ * data to the leader. Before serving, the leader waits for a majority's data, and briefly for the rest.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
 import { operationId } from '../../model.ts';
-import type {
-  HeldVersion,
-  Micros,
-  Protocol,
-  ReplicaId,
-  StateMachine,
-  VersionId,
-} from '../../model.ts';
+import type { HeldVersion, Micros, Protocol, ReplicaId, VersionId } from '../../model.ts';
+import type { StateMachine } from '../state-machine/types.ts';
 import { createMerging, isMerge } from './merging.ts';
 import type { MergeRequest, Merging } from './merging.ts';
 import type { RaftMessage } from './messages.ts';
@@ -24,7 +17,10 @@ import { gathered } from './state.ts';
 import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
 import { carries, serves } from './wire.ts';
 
-/** A replica's configuration, plus the versions it held at the switch, which survive crashes. */
+/**
+ * The configuration of a replica that joins Raft at a mode switch. `brings` holds the versions that it had at the
+ * switch; as part of the configuration, they survive crashes.
+ */
 export interface JoiningConfig extends RaftConfig {
   readonly brings: readonly HeldVersion[];
   readonly since: Micros;
@@ -33,13 +29,19 @@ export interface JoiningConfig extends RaftConfig {
 export interface JoiningState extends RaftState {
   readonly brings: readonly HeldVersion[];
   readonly since: Micros;
-  /** The term and time at which this replica last submitted its versions to a leader. */
+  /**
+   * When a service switches to Raft, each replica sends its existing data to the leader. This records the term and time
+   * of this replica's latest such attempt.
+   */
   told: { readonly term: number; readonly at: Micros };
   /** When this replica became leader; null if it is not the leader. */
   leadsSince: Micros | null;
 }
 
-/** Pseudo client id of the log command that opens the service after a switch to Raft, for deduplication. */
+/**
+ * After a switch to Raft, the leader logs a command that opens the service to clients. The command uses this fake
+ * client id, so that duplicates of it are detected like a client's retries.
+ */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
 
@@ -69,8 +71,8 @@ function submitVersions(state: JoiningState, context: RaftContext): void {
 }
 
 /**
- * After a switch to Raft, starts serving once all replicas have submitted their data, or a majority has and an election
- * timeout has passed.
+ * After a switch to Raft, the leader collects each replica's existing data. This opens the service to clients once all
+ * replicas have sent theirs, or once a majority has and an election timeout has passed.
  */
 function open(state: JoiningState, context: RaftContext): void {
   const { open: isOpen, brought } = state.machine as Merging;
@@ -130,7 +132,8 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Pre-switch data that is not in the Raft log yet is reported as hints that this replica holds for itself.
+    // Versions that this replica held before the switch to Raft (`brings`) are not in the Raft log until it has joined.
+    // Until then, report them as hints addressed to the replica itself.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

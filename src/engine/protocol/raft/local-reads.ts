@@ -15,9 +15,15 @@ import type { LeaderState, RaftState, RaftTypes } from './state.ts';
 
 type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'whenStale'>;
 
-/** The leader's record of the clock times that a follower has reported, used to bound its staleness. */
+/**
+ * What the leader remembers of the clock readings that one follower has sent it. They are used to bound how stale that
+ * follower's local reads can be.
+ */
 interface FollowerClock {
-  /** A follower's reported clock time, which becomes usable once a majority acknowledges a later heartbeat. */
+  /**
+   * A clock time that the follower reported, and when the leader received it. The leader may use it to bound the
+   * follower's staleness only after a majority has acknowledged a later heartbeat.
+   */
   readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmed: Micros;
   readonly mark: FreshnessMark | null;
@@ -49,7 +55,8 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // Send a new freshness mark only if the receiver may be sent the log up to `commitIndex` now.
+  // A freshness mark says that the log up to `commitIndex` was current at a given time. Issue a new one only if the
+  // receiver may get that much of the log now; a replica fed at intervals may have to wait.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -86,7 +93,8 @@ export function createLocalReadsRaft(
     out: Out<RaftTypes>,
   ): Out<RaftTypes> {
     const completed = (reply: Reply): Reply => {
-      // Pass refusals, and replies relayed from another replica, through unchanged.
+      // Add the log position and the data's age only to replies that this replica produced. Refusals, and replies
+      // relayed from another replica, are returned unchanged.
       if (reply.answeredBy[0] !== state.self) return reply;
       const isRead = reply.outcome === 'ok' && reply.seen && reply.data === undefined;
       return {
@@ -124,7 +132,8 @@ export function createLocalReadsRaft(
         const { request } = input;
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
-        // Also refuse if the client has seen a newer takeover (epoch): even this replica's leader would be stale.
+        // Refuse the read if so configured. Also refuse if the client has seen a later forced takeover (a higher epoch)
+        // than this replica, because then even the leader that this replica follows is stale.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

@@ -12,7 +12,10 @@ export type RaftEntry =
       readonly members: readonly ReplicaId[];
       /** The new voters during joint consensus (§6). */
       readonly next?: readonly ReplicaId[];
-      /** Sequence number of the operator's request behind this change; absent if there was none. */
+      /**
+       * The sequence number of the operator's request that caused this membership change. Absent if no request caused
+       * it.
+       */
       readonly order?: number;
     }
   | { readonly term: number; readonly kind: 'no-op' }
@@ -48,7 +51,8 @@ export function agrees(log: Log, index: number, term: number): boolean {
 
 export function appendEntry(log: Log, entry: RaftEntry): void {
   const retained = log.length - log.first;
-  // Copy the shared array if a clone has appended to it or this log was truncated.
+  // Clones of a log share one `entries` array. If it is longer than this log, because a clone appended to it or this
+  // log was truncated, copy it before appending.
   if (log.entries.length !== retained) log.entries = log.entries.slice(0, retained);
   log.entries.push(entry);
   log.length++;

@@ -55,8 +55,8 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * A leader that is the only voter confirms its own heartbeats, so that silent learners cannot depose it. Skipped for
- * single-replica services, to keep their saved runs reproducible.
+ * If the leader is the only voter, it counts its heartbeat rounds as acknowledged, so it does not step down when
+ * learners are silent. Single-replica services skip this, so that their saved runs replay unchanged.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
@@ -94,7 +94,8 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Skip an outdated or fulfilled membership request, but keep it, since this leader's view may be stale.
+  // Do nothing if the requested membership (`wanted`) is older than the log's or already in effect. Do not clear
+  // `wanted`, because this leader's view may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // A leader must commit an entry in its own term before changing voters (fixes the bug in dissertation 4.1).
   const ownTerm = termAt(state.log, commitIndex) === state.term;

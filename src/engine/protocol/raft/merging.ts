@@ -17,13 +17,16 @@ import type {
   ReplicaId,
   Reply,
   Request,
-  StateMachine,
   Value,
   VersionId,
 } from '../../model.ts';
+import type { StateMachine } from '../state-machine/types.ts';
 import { majority } from './state.ts';
 
-/** A log command after a switch to Raft: submits a replica's earlier data, or opens the service. `op` is unused. */
+/**
+ * A log command used after a service switches to Raft. It either submits the data that a replica held before the
+ * switch, or opens the service to clients. The inherited `op` field is unused.
+ */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';
 }
@@ -33,7 +36,10 @@ export interface Merging {
   /** The replicas that have submitted their pre-switch versions. */
   brought: readonly ReplicaId[];
   open: boolean;
-  /** By key: the newest version from before the switch to Raft, or for a CRDT the merge of all of them. */
+  /**
+   * For each key, the newest version that any replica held before the switch to Raft. For a CRDT key, it is the merge
+   * of all the replicas' versions.
+   */
   readonly merged: Map<Key, HeldVersion>;
 }
 
@@ -44,7 +50,7 @@ interface Snapshot extends Omit<Merging, 'inner' | 'merged'> {
 
 export const isMerge = (request: Request): request is MergeRequest => 'merge' in request;
 
-/** Last write wins, as in the protocol that made these versions. */
+/** True if `a` wins over `b` under last-write-wins, the rule that the service used before it switched to Raft. */
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
 /** Wraps `machine` to start from the replicas' pre-switch data, once a majority of `voters` has submitted it. */
@@ -87,7 +93,10 @@ export function createMerging<S extends object>(
     state.merged.set(key, version);
   };
 
-  /** The definite failure returned to requests that arrive before the pre-switch data is merged. */
+  /**
+   * After a switch to Raft, the voters' data from before the switch must be merged first. This builds the `failed`
+   * reply for a request that arrives earlier, saying how many voters' data has been gathered.
+   */
   const refusal = ({ brought }: Merging): Reply => {
     const have = voters.filter((id) => brought.includes(id)).length;
     const gathered = { have, of: voters.length, need };

@@ -39,7 +39,10 @@ export interface Snapshot {
   readonly machine: unknown;
   readonly sessions: readonly (readonly [ClientId, RaftSession])[];
   readonly epoch: number;
-  /** The operation id of each compacted entry (0 if none), for metrics. Snapshots share the chunks. */
+  /**
+   * The operation id of each log entry that the snapshot replaces (0 if it has none), used only for metrics. The ids
+   * are stored in chunks, which successive snapshots share.
+   */
   readonly operations: readonly (readonly OperationId[])[];
 }
 
@@ -70,13 +73,19 @@ type RaftPayload =
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** 0 for a real pre-vote. Otherwise the number of a probe: a pre-vote sent only to count the reachable peers. */
+      /**
+       * 0 for a real pre-vote. A positive value numbers a probe, which is a pre-vote message sent only to count how
+       * many peers are reachable.
+       */
       readonly round: number;
       readonly serves: OperationId;
     }
   | {
       readonly kind: 'pre-vote-reply';
-      /** If granted, the requested term. If refused, the voter's own term. */
+      /**
+       * In a pre-vote reply: the term that the candidate asked for if the pre-vote is granted, and otherwise the
+       * voter's own term.
+       */
       readonly term: number;
       readonly granted: boolean;
       readonly round: number;
@@ -106,7 +115,10 @@ type RaftPayload =
         /** First index of the conflicting term, or one past the end of the log. */
         readonly conflictIndex: number;
       };
-      /** True if the request had entries, so that this reply is not classed as a heartbeat. */
+      /**
+       * True if the AppendEntries request being answered carried entries. The reply is then classified as replication
+       * traffic instead of a heartbeat.
+       */
       readonly copied: boolean;
       /** The sender's monotonic time, included if reads report a staleness bound (local-reads.ts). */
       readonly time?: Micros;

@@ -5,21 +5,24 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: Call;
-  /** The key whose data type requested this call. */
+  /** The key that made this call to another service, such as a key that holds multi-step payments. */
   readonly by: Key;
   readonly since: Micros;
   readonly attempts: number;
   /** The leader's term when the call was started. */
   readonly era: number;
-  /** Position in the call's list of retry delays. */
+  /** An index into `call.pauses`, the list of delays between retries. It selects the next delay. */
   readonly pauses: number;
   readonly nextAt: Micros;
-  /** True once the call's timeout has been proposed to the log. */
+  /** True once this call has timed out and the leader has proposed a log entry that records the timeout. */
   readonly silent: boolean;
 }
 export type OutboundCalls = Map<OperationId, OutboundCall>;
 
-/** Delay before trying another replica after a refusal. Not zero, because all may refuse. */
+/**
+ * How long to wait before trying another replica after one refuses a call. Without a delay, the call would be retried
+ * in a tight loop when every replica refuses.
+ */
 const RETRY_AFTER_REFUSAL: Micros = 100_000;
 const ANSWERS: readonly Returned[] = ['yes', 'no', 'silent'];
 
@@ -76,7 +79,8 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment's next stage reuses this call: restart its backoff and timeout, but keep the attempt count.
+      // The payment has moved to a new stage that makes the same call. Restart the call's backoff and timeout, but keep
+      // its count of attempts.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -102,7 +106,8 @@ export function retryCallSoon(
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // Undo one backoff step, since a refusal should not lengthen the backoff. Repeated refusals stop at 0.
+  // Sending the call increased its backoff count (`pauses`). Take that back, because a refusal should not lengthen the
+  // backoff. The count never goes below 0.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,

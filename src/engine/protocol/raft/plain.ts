@@ -26,7 +26,10 @@ const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
   return setup.hosts.map(() => config);
 };
 
-/** Raft's `RunningRecord`. Without `extension`, there are no snapshots or membership changes. */
+/**
+ * Builds the description (`RunningRecord`) through which the engine creates and inspects Raft replicas. If `extension`
+ * is null, they support neither snapshots nor membership changes.
+ */
 export const runningRaft = (
   extension: Extension | null,
   replicaConfigs = identicalConfigs,

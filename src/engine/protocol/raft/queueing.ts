@@ -38,7 +38,10 @@ function armTimer({ open }: QueueingState, now: Micros, out: Out<RaftTypes>): vo
   if (next < Infinity) out.setTimer('request', wait, wait);
 }
 
-/** Wraps `out` so that a refusal for lack of a leader queues the request until its deadline. */
+/**
+ * Wraps `out`, through which Raft sends its replies. A request that Raft would refuse for lack of a leader is queued
+ * instead, until its deadline.
+ */
 function queueing(state: QueueingState, now: Micros, out: Out<RaftTypes>): Out<RaftTypes> {
   const hasTime = (id: OperationId): boolean => now < (state.open.get(id)?.until ?? now);
   return {

@@ -3,7 +3,8 @@
  * state machine, with PreVote, CheckQuorum, ReadIndex and client sessions from Ongaro's dissertation (2014). Log
  * compaction (§7), membership changes (§6) and follower reads are in extension.ts.
  */
-import type { Input, Protocol, ReplicaFacts, ReplicaId, StateMachine } from '../../model.ts';
+import type { Input, Protocol, ReplicaFacts, ReplicaId } from '../../model.ts';
+import type { StateMachine } from '../state-machine/types.ts';
 import { onAppendEntries, onAppendEntriesReply, onSynced } from './append-entries.ts';
 import {
   onElectionTimeout,

@@ -16,7 +16,8 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // The leader answers for a learner that gets entries only periodically, which would otherwise have to wait.
+  // `isPaced` marks a learner that receives log entries only at intervals. It would have to wait for the next batch to
+  // serve a read itself, so the leader answers the read instead.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).

@@ -23,7 +23,10 @@ import type { RaftState, RaftTypes } from './state.ts';
 import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** The convergence time allows for this many elections. All of them fail only once in a million. */
+/**
+ * The number of elections assumed when estimating how long Raft needs to converge. The chance that this many fail in a
+ * row is one in a million.
+ */
 const ELECTIONS = 8;
 
 const registersFor = ({ initial, kindOf, hosts }: ProtocolSetup, since: Micros) =>

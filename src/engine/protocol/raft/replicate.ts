@@ -57,8 +57,8 @@ export function sendAppend(
 }
 
 /**
- * Starts a heartbeat round. Once a majority acknowledges it, this replica is known to have led when it began. The
- * round's id is its start time, made unique.
+ * Starts a round of heartbeats. Once a majority acknowledges the round, this replica knows that it was still the leader
+ * when the round began. The round's id is its start time, raised if needed to be unique.
  */
 export function startRound(
   state: RaftState,
@@ -112,8 +112,8 @@ const matchOf = (progress: ReplicationProgress): number => progress.match;
 const ackedOf = (progress: ReplicationProgress): number => progress.acked;
 
 /**
- * The highest `valueOf` (match index or acknowledged heartbeat round) that a majority of every voter group has reached;
- * at least `known`.
+ * The highest value that a majority of the voters has reached, but at least `known`. `valueOf` gives a replica's match
+ * index or its acknowledged heartbeat round. During joint consensus, both voter groups need a majority.
  */
 function reachedByMajority(
   state: RaftState,
@@ -141,7 +141,7 @@ function reachedIn(
     const reachable = countFrom(now - config.electionTimeoutMax, group, lead, ackedOf);
     need = Math.floor(reachable / 2) + 1;
   }
-  // Fast path: most replies do not advance the majority.
+  // Fast path: if no majority has got beyond `known`, the result is unchanged. That is the case after most replies.
   if (countFrom(known + 1, group, lead, valueOf) < need) return known;
   let best = known;
   for (const id of group) {
@@ -173,9 +173,11 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // Time out from the heartbeat's send time, not its acknowledgement, so that delays cannot extend the leadership.
+  // The leader must step down `limit` after it sent the last acknowledged heartbeat (at time `round`). Counting from
+  // the acknowledgement instead would let network delay extend its leadership.
   const limit = config.electionTimeoutMax;
-  // Cap the wait, so that a clock that was set back cannot prolong the leadership.
+  // Cap the time until the leader steps down at `2 * limit`. Otherwise a clock that was set back would make `round -
+  // now` large and prolong the leadership.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }

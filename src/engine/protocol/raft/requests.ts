@@ -64,8 +64,8 @@ function hold(state: RaftState, context: RaftContext, request: Request): void {
 }
 
 /**
- * Sends pre-votes only to count the reachable members. This never starts an election, because client requests
- * could trigger several at once, and only randomized timers prevent split votes (§5.2).
+ * Sends pre-vote requests only to count how many members are reachable. It never starts an election: client requests
+ * could trigger several elections at once, whereas randomized timers prevent split votes (§5.2).
  */
 function probePeers(state: RaftState, context: RaftContext, serves: OperationId): void {
   const round = state.asking.round + 1;

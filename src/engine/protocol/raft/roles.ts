@@ -32,7 +32,10 @@ export function resumeElectionTimer({ config, out }: RaftContext, elapsed: Micro
   out.setTimer('election', Math.max(1, min - elapsed), Math.max(1, max - elapsed));
 }
 
-/** Ends requests forwarded to a former leader: reads fail, and writes become `unknown` as they may be logged. */
+/**
+ * Ends the requests that were forwarded to a replica that is no longer the leader. Reads fail. Writes end as `unknown`,
+ * because the old leader may have appended them to its log.
+ */
 export function abandonForwarded(
   state: RaftState,
   { out }: RaftContext,

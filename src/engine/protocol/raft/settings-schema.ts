@@ -27,7 +27,10 @@ export interface RaftScenarioSettings {
   diskStallsLeader?: boolean;
   /** How long a request waits for a leader, unless its client gives up first. 0 disables waiting. */
   requestTimeout?: Micros;
-  /** How long before time 0 all replicas last heard from a leader. Drawn once per run. Default: 0. */
+  /**
+   * How long the replicas have already gone without hearing from a leader when the run starts. One value is drawn per
+   * run, for all replicas. Default: 0.
+   */
   elapsed?: LatencySpec;
   /** Each replica's persistent state at time 0, by host. Default: empty. */
   start?: Record<string, RaftStart>;
@@ -43,7 +46,10 @@ export interface RaftScenarioSettings {
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
   /** With local reads: if true, replies include an upper bound on their staleness. */
   age?: boolean;
-  /** With local reads: a replica answers only if its data is at most this old. Implies `age`. */
+  /**
+   * Applies when `reads` is 'local': a replica answers a read only if its data is at most this old. Setting this also
+   * turns on `age`, which reports staleness in replies.
+   */
   maxAge?: Micros;
   /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
@@ -57,7 +63,10 @@ export interface RaftScenarioSettings {
   members?: string[];
   /** How voters are changed: all at once by joint consensus, or one at a time. */
   membership?: 'joint' | 'single-server';
-  /** Circuit breaker: `after` consecutive timeouts of a service block the requests that need it for `pause`. */
+  /**
+   * Circuit breaker: once `after` calls in a row to another service have timed out, requests that need that service are
+   * refused for the duration `pause`.
+   */
   breaker?: { after: number; pause: Micros };
   /** By called service: how many requests that need it are admitted per second. */
   limits?: Record<string, number>;
@@ -69,9 +78,15 @@ export interface RaftScenarioSettings {
 export interface RaftStart {
   /** The replica's initial term. Defaults to the last log entry's term, and must not be lower. */
   term?: number;
-  /** Terms of the no-op entries from index 1 on. Must be non-decreasing. */
+  /**
+   * The replica's initial Raft log, given as the term of each entry from index 1 on. All entries are no-ops. The terms
+   * must not decrease.
+   */
   log?: number[];
-  /** How long ago this replica's election timer was set, added to the service's `elapsed`. */
+  /**
+   * How long this replica's election timer has already been running when the run starts. It is added to the `elapsed`
+   * setting of the whole service.
+   */
   elapsed?: Micros;
 }
 

@@ -20,9 +20,15 @@ export interface RaftSettings {
   checkQuorum?: boolean;
   /** How long a replica without a leader probes its peers before it replies `no-leader`. */
   gather?: Micros;
-  /** With `checkQuorum`, a replica that hears from its leader ignores vote requests (dissertation 4.2.3). */
+  /**
+   * If this and `checkQuorum` are both on, a replica ignores vote requests while it is hearing from its leader (Raft
+   * dissertation 4.2.3).
+   */
   stickyLeader?: boolean;
-  /** If true, a leader sends nothing while an fsync has taken longer than a heartbeat. */
+  /**
+   * If true, a leader sends no messages while it waits for an fsync that has already lasted longer than one heartbeat
+   * interval.
+   */
   diskStallsLeader?: boolean;
   /** How long a request waits for a leader before it is refused (queueing.ts). */
   requestTimeout?: Micros;
@@ -43,7 +49,10 @@ export interface RaftInitialState {
   readonly term: number;
   /** Terms of the entries from index 1 on. Non-decreasing, and none above `term`. */
   readonly log: readonly number[];
-  /** How long before the first start the election timer was set. The first timeout comes that much sooner. */
+  /**
+   * How long the election timer has already been running when the replica first starts. Its first election timeout
+   * comes that much sooner.
+   */
   readonly elapsed: Micros;
 }
 
@@ -61,11 +70,17 @@ export interface RaftConfig {
   readonly gather: Micros;
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
-  /** How long a request waits for a leader. 0 means that it is refused after `gather`. */
+  /**
+   * How long a request waits for a leader to be elected. If 0, it is refused as soon as the replica has probed its
+   * peers, which takes the time `gather`.
+   */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
   readonly reads: Reads;
-  /** How long after a majority-acknowledged heartbeat round no other leader can be elected; 0 disables leases. */
+  /**
+   * The leader's lease: how long no other leader can be elected after a majority has acknowledged a round of
+   * heartbeats. 0 disables leases.
+   */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
   /** By replica: the interval at which log entries are sent to it while it is a learner; 0 means immediately. */
@@ -77,7 +92,7 @@ export interface RaftConfig {
 /** Default number of applied entries before a snapshot, as in etcd up to v3.5. */
 const SNAPSHOT_AFTER = 100_000;
 
-/** Default drift bound in µs per second: 1%, a hundred times that of a quartz clock. */
+/** The default bound on clock drift, in µs per second. This is 1%, a hundred times the drift of a quartz clock. */
 export const DRIFT_BOUND = 10_000;
 
 /** The lease duration: the minimum election timeout, shortened for worst-case clock drift (dissertation 6.4.1). */

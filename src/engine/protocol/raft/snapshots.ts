@@ -137,7 +137,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Reject a snapshot from an old term explicitly, or its sender, if re-elected, could take the reply for success.
+    // Mark the reply as a refusal if the snapshot is from an old term. Otherwise, if its sender has since been
+    // re-elected, it could mistake this reply for a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

@@ -8,8 +8,8 @@ import type {
   ReplicaId,
   Reply,
   Request,
-  StateMachine,
 } from '../../model.ts';
+import type { StateMachine } from '../state-machine/types.ts';
 import { cloneLog, lastIndex, termAt } from './log.ts';
 import type { RaftEntry, Log } from './log.ts';
 import type {
@@ -36,15 +36,21 @@ export interface ReplicationProgress {
   probing: boolean;
   /** The newest heartbeat round that this follower has acknowledged. */
   acked: Round;
-  /** For a learner sent the log at intervals: the last index it may get now, and the next send time. */
+  /**
+   * Set for a learner that is sent the log only at intervals. `upTo` is the last index that it may be sent now, and
+   * `nextAt` is when the next interval begins.
+   */
   pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
 }
 
 export interface Transfer extends MembershipRequest {
   readonly to: ReplicaId;
-  /** The heartbeat round that the new leader must acknowledge before the transfer proceeds. */
+  /** The target of the leadership transfer must acknowledge this heartbeat round before the transfer goes ahead. */
   readonly round: Round;
-  /** `checking`: awaits the target's reply. `voters`: awaits the voter change. `draining`: awaits pending requests. */
+  /**
+   * What the leadership transfer is waiting for: a reply from the new leader (`checking`), a change of the voter set
+   * (`voters`), or the end of pending requests (`draining`).
+   */
   readonly phase: 'checking' | 'voters' | 'draining';
   /** Deadline of the current phase, after which the transfer is aborted. */
   readonly until: Micros;
@@ -93,7 +99,10 @@ export interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the index to apply before serving it (dissertation 6.4). */
   readonly readIndex?: number;
-  /** Set during a leadership transfer: keep waiting for the old leader's reply to this forwarded request. */
+  /**
+   * Set if leadership is being transferred. The replica then keeps waiting for the old leader to answer this forwarded
+   * request, even after the leader has changed.
+   */
   readonly outlastsLeader?: true;
 }
 
@@ -103,7 +112,10 @@ export interface RaftState {
   readonly members: readonly ReplicaId[];
   /** The latest configuration in the log, committed or not (dissertation 4.1). */
   configuration: Configuration;
-  /** The configuration at the last snapshot. It applies again if later configuration entries are truncated. */
+  /**
+   * The cluster membership as of the last snapshot. The replica falls back to it if later membership entries are
+   * truncated from its log.
+   */
   settled: Configuration;
   /** The operator's latest membership request. Not persisted. */
   wanted: MembershipRequest | null;
@@ -111,7 +123,10 @@ export interface RaftState {
   epoch: number;
   /** True during the delay between a forced takeover and this replica becoming leader. */
   opening: boolean;
-  /** When each replica that missed the latest forced takeover (`epoch`) was last sent a snapshot. */
+  /**
+   * For each replica that missed the latest forced takeover of leadership, the time at which it was last sent a
+   * snapshot.
+   */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
   /** The operation ids of the log entries that the last snapshot replaced. */
   compacted: Snapshot['operations'];
@@ -176,7 +191,10 @@ export const FOLLOWER: RaftRole = { kind: 'follower' };
 
 export const majority = ({ length }: readonly unknown[]): number => Math.floor(length / 2) + 1;
 
-/** Counts the voters reached and the majority needed (§5.2). In joint consensus, uses the group missing more votes. */
+/**
+ * Counts the voters for which `reached` is true, and the majority needed (§5.2). During joint consensus there are two
+ * groups of voters, and it reports the one that is further from its majority.
+ */
 export function gathered(
   { configuration }: RaftState,
   reached: (id: ReplicaId) => boolean,
@@ -202,7 +220,10 @@ export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: 
   return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= last);
 }
 
-/** A sequence number above that of every membership request this replica knows. */
+/**
+ * Returns the sequence number for a new request to change the cluster's membership. It is higher than that of every
+ * such request that this replica knows of.
+ */
 export const nextOrder = ({ configuration, wanted }: RaftState): number =>
   Math.max(configuration.order, wanted?.order ?? 0) + 1;
 

@@ -27,7 +27,10 @@ import { abortTransfer } from './transfer.ts';
 type Takeover = Extract<Input<RaftTypes>, { kind: 'takeover' }>;
 type InstallSnapshot = Extract<RaftMessage, { kind: 'install-snapshot' }>;
 
-/** Wraps `out` so that messages carry the sender's epoch, if there has been a takeover. */
+/**
+ * Wraps `out` so that each outgoing message carries the sender's epoch, the number that identifies the latest forced
+ * takeover. Messages are unchanged if there has been no takeover.
+ */
 export function withEpoch(
   state: RaftState,
   input: Input<RaftTypes>,
@@ -47,12 +50,15 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
   loseLeader(state, context);
 }
 
-/** Upper bound on how often a sitting leader can force a change of voters in one run. */
+/**
+ * The maximum number of times in one run that a current leader can force a change of the voting members. Each takeover
+ * reserves this many epochs for such changes.
+ */
 const CONTINUATIONS = 2 ** 20;
 
 /**
- * The epoch of a new forced takeover. Epochs compare by number of takeovers, then by number of voter changes that a
- * sitting leader has forced since (`yields`), then by replica id to break ties.
+ * The epoch for a new forced takeover of leadership. It packs three numbers, most significant first: the count of
+ * takeovers, the count of voter changes that a leader has forced since (`yields`), and the replica id to break ties.
  */
 function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: Takeover): number {
   const known = Math.floor(Math.max(epoch, after) / members.length);
@@ -76,18 +82,21 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
     order: Math.max(order, state.configuration.order),
   } as const;
   appendEntry(log, entry);
-  // Persist first, so that the replies to waiting writes wait for the disk.
+  // Persist the entry before applying the log below. Applying it answers the waiting writes, and those replies must not
+  // be sent until the disk has synced.
   out.persist({ kind: 'entries', from: lastIndex(log), entries: [entry] });
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // Keep the state machine object that `install` replaces: its list of changed keys has not been read yet.
+  // `install` replaces the state machine, so put the original object back afterwards. It holds the list of keys changed
+  // in this step, which has not been read yet.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
   if (state.role.kind === 'leader') {
     startRound(state, state.role, context);
-    // If this leader is now the only voter, no acknowledgement will arrive, so release waiting reads here.
+    // Waiting reads are normally served when followers acknowledge a heartbeat. If this leader is now the only voter,
+    // no acknowledgement will come, so serve them now.
     confirmRounds(state, state.role, context);
     advanceReads(state, state.role, context);
     abortTransfer(state, state.role, context);
@@ -97,7 +106,7 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   } else open(state, context);
 }
 
-/** Makes this replica leader after its forced takeover, without an election. */
+/** Completes a forced takeover (failover): this replica starts a new term and becomes leader without an election. */
 export function open(state: RaftState, context: RaftContext): void {
   state.opening = false;
   state.term++;
@@ -132,7 +141,10 @@ function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   out.send(to, { ...snapshotMessage(state, context, snapshot, 0), invitation: true });
 }
 
-/** Handles a message from a replica in another takeover epoch. Returns false if Raft should process it as usual. */
+/**
+ * Handles a message whose sender is in a different epoch. Each forced takeover starts a new epoch. Returns false if the
+ * message should instead be processed by ordinary Raft.
+ */
 export function crossesEpochs(
   state: RaftState,
   context: RaftContext,
@@ -146,11 +158,13 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // An invitation snapshot may come from a non-leader, so keep Raft from taking its sender for the leader.
+    // Returning true hides the message from Raft. Do so for a snapshot that invites this replica into a takeover epoch:
+    // its sender may not be the leader, and Raft would take it for one.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;
-  // Reject the message. Its sender then sees this replica's older epoch and replies with a snapshot.
+  // The message comes from a later epoch, that is, from after a forced takeover. Reject it, so that its sender notices
+  // this replica's older epoch and sends a snapshot.
   context.out.send(from, {
     kind: 'append-entries-reply',
     term: state.term,

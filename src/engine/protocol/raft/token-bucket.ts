@@ -5,7 +5,10 @@
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 
-/** Takes one token. Returns the new time at which the bucket is full, or null if it is empty. */
+/**
+ * Takes one token from a bucket, whose state is `fullAt`: the time at which it will have refilled. Returns the new
+ * `fullAt`, or null if no token is available.
+ */
 export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micros | null {
   const next = Math.max(fullAt, now) + Math.floor(SECOND / perSecond);
   return next - now > SECOND ? null : next;

@@ -1,6 +1,6 @@
 /**
- * Leadership transfer (dissertation 3.10): the leader stops accepting requests, brings the target's log up to date,
- * and sends it TimeoutNow. It then steps down at once, because voters grant the target's election even under a lease.
+ * Leadership transfer (dissertation 3.10): the leader stops accepting requests, updates the target's log, and sends it
+ * TimeoutNow. It then steps down at once, because voters will elect the target even while the leader's lease is valid.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
@@ -11,7 +11,10 @@ import { learnLeader } from './requests.ts';
 import { loseLeader, stepDown } from './roles.ts';
 import type { LeaderState, RaftContext, RaftState, RaftTypes, Transfer } from './state.ts';
 
-/** Starts a leadership transfer. Without `members`, a non-voting target replaces the leader as a voter. */
+/**
+ * Starts transferring leadership to replica `to`. `members`, if given, becomes the new set of voters. Otherwise, if
+ * `to` is not a voter yet, it takes the old leader's place among the voters.
+ */
 export function beginTransfer(
   state: RaftState,
   context: RaftContext,
@@ -33,7 +36,8 @@ export function abortTransfer(state: RaftState, lead: LeaderState, context: Raft
   const { to } = lead.transfer;
   lead.transfer = null;
   context.out.note({ kind: 'transfer', step: 'aborted', to });
-  // The transfer was aborted, so serve the client requests that were queued during it.
+  // Serve the client requests that were queued during the transfer. `learnLeader` releases them, but only if `leader`
+  // changes, so clear it first.
   state.leader = null;
   learnLeader(state, context, state.self);
 }
@@ -88,7 +92,10 @@ export function holdForSuccessor(
   if (held.size === 1) out.setTimer('gather', config.gather, config.gather);
 }
 
-/** In a leadership transfer, keeps waiting for requests forwarded to the old leader, which answers or returns each. */
+/**
+ * Called during a leadership transfer. Marks the requests forwarded to the old leader, so that this replica keeps
+ * waiting for them after the leader changes. The old leader will answer or return each one.
+ */
 export function keepForwarded({ forwarded }: RaftState): void {
   for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });
 }

@@ -22,7 +22,8 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { reads: 'follower' } },
   },
   {
-    // etcd's default `--snapshot-count` was 100,000 up to v3.5 (etcd.io/docs/v3.6/op-guide/configuration).
+    // Follows etcd's default `--snapshot-count` of 10,000 in v3.6. Up to v3.5 the default was 100,000
+    // (etcd.io/docs/v3.6/op-guide/configuration).
     id: 'snapshots',
     modes: ['cp'],
     whose: 'etcd',
@@ -30,7 +31,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { snapshotAfter: 10_000 } },
   },
   {
-    // etcd's request timeout is 5 s plus two election timeouts (config.go, ReqTimeout).
+    // etcd's request timeout is 5 s plus two election timeouts, 7 s in all (config.go, ReqTimeout).
     id: 'leaderless',
     modes: ['cp'],
     whose: 'etcd',
@@ -38,7 +39,8 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { requestTimeout: 7_000_000 } },
   },
   {
-    // etcd raft.go, Step: with CheckQuorum, a vote request is ignored while `inLease`.
+    // With CheckQuorum on, etcd ignores vote requests while it has recently heard from a leader (`inLease` in `Step`,
+    // raft.go).
     id: 'votes',
     modes: ['cp'],
     whose: 'etcd',
@@ -54,7 +56,8 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { diskStallsLeader: true } },
   },
   {
-    // etcd client/v3/retry.go: a write is retried only if it was never sent, as the server does not deduplicate.
+    // Unlike this simulator, etcd retries a write only if it was never sent, because its server does not deduplicate
+    // requests (etcd client/v3/retry.go).
     id: 'retries',
     modes: ['cp'],
     whose: 'etcd',

@@ -50,7 +50,10 @@ export function refusal(message: RaftMessage): RaftMessage | null {
   return { kind: 'forward-reply', id: message.request.id, reply };
 }
 
-/** True for messages that the network must not duplicate: one copy could be refused while the other is applied. */
+/**
+ * True for messages that the network must not duplicate: forwarded client requests and the replies to them. If a
+ * request were duplicated, one copy could be refused while the other is applied.
+ */
 export const once = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
 

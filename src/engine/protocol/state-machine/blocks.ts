@@ -9,8 +9,8 @@ import type {
   ReplicaId,
   Reply,
   Request,
-  StateMachine,
 } from '../../model.ts';
+import type { StateMachine } from './types.ts';
 import { fieldConflict } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import type { LedgerBlock } from '../blocks.ts';
@@ -110,7 +110,10 @@ export function walletsView<T extends ProtocolTypes>(
 
 export const allReplicas = ({ hosts }: ProtocolSetup): readonly ReplicaId[] => [...hosts.keys()];
 
-/** Rejects data types other than wallets, which need features that the blockchain protocols lack. */
+/**
+ * Returns a validation failure unless every key is a wallet. Other data types need features that the blockchain
+ * protocols lack.
+ */
 export function checkWalletsOnly(
   { initial, kindOf }: ProtocolSetup,
   service: string,
@@ -119,7 +122,10 @@ export function checkWalletsOnly(
   return isWallets ? null : fieldConflict(`${service}.mode`, 'wallets-only', `${service}.keys`);
 }
 
-/** The wallet versions to hand over at a mode switch, given tiny timestamps so that any later write wins. */
+/**
+ * The written wallet versions to hand to the next protocol at a mode switch. Their timestamps are replaced with very
+ * early ones, so that any write made after the switch wins over them.
+ */
 export const writtenVersions = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
   versions
     .filter(({ value }) => value.id !== INITIAL)

@@ -1,10 +1,11 @@
 /** A state machine for data types that store each operation's result, so retries need no client session. */
 import type { KindOf } from '../../datatypes/record.ts';
-import type { Change, Key, Reply, Request, StateMachine } from '../../model.ts';
+import type { Change, Key, Reply, Request } from '../../model.ts';
+import type { StateMachine } from './types.ts';
 
 export interface IdempotentState {
   readonly inner: object;
-  /** The keys written since the wrapper in raft/calling.ts last cleared this list. */
+  /** The keys written since this list was last emptied. The Raft wrapper in raft/calling.ts reads and empties it. */
   changed: readonly Key[];
 }
 
@@ -14,7 +15,10 @@ export interface Pending extends Reply {
 }
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
-/** Returns the reply recorded in the state for a change; null if it has no outcome yet. */
+/**
+ * Looks up the outcome of operation `id` in the key's state, which `reply` carries, and returns `reply` with that
+ * outcome. Null if the state has no outcome for it yet.
+ */
 export function recordedReply(
   kindOf: KindOf,
   reply: Reply,

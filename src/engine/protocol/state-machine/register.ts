@@ -14,9 +14,9 @@ import type {
   ReplicaId,
   Reply,
   Request,
-  StateMachine,
   Value,
 } from '../../model.ts';
+import type { StateMachine } from './types.ts';
 
 interface Cell {
   readonly value: Value;
@@ -30,7 +30,7 @@ export interface RegisterMachineState {
 
 interface ApplyContext {
   readonly kindOf: KindOf;
-  /** The replica id under which CRDT changes are recorded. */
+  /** The id of the replica to which changes to a CRDT are attributed. */
   readonly replica: ReplicaId;
 }
 
@@ -60,10 +60,16 @@ function outcomeOf(
   return content;
 }
 
-/** Upper bound on Raft terms, used to pack a time and a term into one safe integer. */
+/**
+ * An upper bound on Raft term numbers. `writerOf` multiplies a time by it, which leaves room for a leader to add its
+ * term and still get a unique safe integer.
+ */
 const TERMS = 2 ** 16;
 
-/** A unique pseudo replica id for the CRDT changes of a Raft log started at `since`. Each leader adds its term. */
+/**
+ * CRDT changes need an author's replica id. Returns an id for changes made through a Raft log that began at `since`,
+ * distinct from the `copies` real ids. Each leader adds its term to it.
+ */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
 function applyOperation(
@@ -148,7 +154,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // True if the data type deduplicates the request itself. Client sessions cannot, as calls arrive out of order.
+    // True for a call from another service, which the data type deduplicates itself. Raft's client sessions cannot
+    // deduplicate such calls, because they arrive out of order.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

@@ -11,13 +11,16 @@ import type { TendermintConfig, TendermintOut, TendermintState } from './state.t
 interface Equivocation {
   /** The proposals to send to replica `to` instead of the real one. */
   proposals(state: TendermintState, real: BlockProposal, to: ReplicaId): BlockProposal[];
-  /** The votes to send back to a correct replica that cast the vote `heard`. */
+  /**
+   * Returns the votes that a Byzantine replica sends back to a correct replica after receiving that replica's vote
+   * (`heard`).
+   */
   votes(state: TendermintState, heard: Vote): Vote[];
 }
 
 /**
- * Proposes different blocks to the two halves of the replicas, and echoes every vote back to its sender. At every third
- * height, one of the blocks replays old requests.
+ * A Byzantine strategy: propose a different block to each half of the replicas, and answer every vote with an identical
+ * vote. At every third height, one of the two blocks also repeats old requests.
  */
 const split: Equivocation = {
   proposals(state, real, to) {

@@ -203,7 +203,10 @@ const uponLaterRound: Rule = (state, out) => {
   return later !== undefined && startRound(state, later.round, out);
 };
 
-/** The paper allows any order. Rules that set timeouts come last, so that none is set for a finished phase. */
+/**
+ * The Tendermint paper allows its rules to fire in any order. Here the rules that set timeouts come last, so that no
+ * timeout is set for a phase that has already finished.
+ */
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,
   uponWork,
@@ -217,8 +220,9 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Bounds the message log to what peers need to catch up: the current and adjacent rounds, the valid block's round, and
- * each sender's latest round. Dropping precommits is safe: their block is locked, so a later round decides it.
+ * Keeps only the messages that peers need to catch up: the current and adjacent rounds, the valid block's round, and
+ * each sender's latest round. Old precommits can go: a block that they decide is locked, so a later round decides it
+ * too.
  */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
@@ -246,7 +250,10 @@ export function onTimeout(
   if (timer === 'precommit') startRound(state, state.round + 1, out);
 }
 
-/** Stores a message for this height or the start of the next. Ignores duplicates and invalid proposals. */
+/**
+ * Stores a consensus message if it is for the current block height, or for round 0 of the next height. Duplicates and
+ * invalid proposals are ignored.
+ */
 export function logMessage(state: TendermintState, message: Signed): void {
   const { kind, by, height, round } = message;
   const ahead = height - heightOf(state);
@@ -263,7 +270,8 @@ export function logMessage(state: TendermintState, message: Signed): void {
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
   for (const message of log) {
     logMessage(state, message);
-    // Try to decide even after a duplicate message, since all the precommits may have been stored earlier.
+    // Check for a decision even if this message was a duplicate. Precommits for this height may have been stored before
+    // the replica reached it, and so never have been acted on.
     if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
   }
 }

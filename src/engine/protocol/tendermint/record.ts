@@ -139,12 +139,14 @@ export const tendermint = {
     return joined.map(() => ({ read: decides, write: decides }));
   },
   heartbeat: (setup) => settingsIn(setup).heartbeat,
-  // Worst-case message counts: gossip carries two votes per replica, and each request needs its own block.
+  // Worst-case traffic for `n` replicas. At each heartbeat, every replica gossips up to 2n votes to each of the others.
+  // Each request is assumed to need a block of its own.
   traffic: ({ hosts: { length: n } }) => ({
     perHeartbeat: n * (n - 1) * 2 * n,
     perRequest: 2 * n + 2 * n * n,
   }),
-  // A lagging replica reports its height at its next heartbeat and gets all missing blocks in one reply.
+  // Replicas converge within two heartbeat intervals: a lagging replica reports its block height in its next heartbeat,
+  // and gets all missing blocks in one reply.
   settles: (setup) => 2 * settingsIn(setup).heartbeat,
   leave: ({ state }) => writtenVersions(protocol.versions(state as TendermintState)),
 } satisfies ProtocolRecord<TendermintSettings>;

@@ -24,7 +24,10 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /** The Byzantine replicas. Correct replicas never use this list to identify them. */
+  /**
+   * The replicas that behave in a Byzantine way. A correct replica does not consult this list to find out which of its
+   * peers are faulty.
+   */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
   /** Seed for the `random` equivocation strategy. */
@@ -65,13 +68,19 @@ export interface TendermintState extends Consensus, Applied {
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
   readonly asked: Set<OperationId>;
-  /** Messages that this replica has sent to itself but not yet received, since they wait for the disk and the queue. */
+  /**
+   * Messages that this replica has sent to itself and not yet received. Even these are delayed, because they wait for a
+   * disk sync and then in the host's input queue.
+   */
   pending: readonly Signed[];
   /** Messages of the next height's first round, from replicas that decided sooner. */
   early: readonly Signed[];
   /** The timeouts already scheduled this round, so each is set once (the paper's "for the first time"). */
   scheduled: readonly TendermintTimer[];
-  /** The replicas heard from in this heartbeat interval and the one before. Only an injected bug reads them. */
+  /**
+   * The replicas heard from in the current and in the previous heartbeat interval. Used only by the injected bug
+   * `votes-of-reachable`, which computes the quorum from them.
+   */
   heard: readonly [now: readonly ReplicaId[], before: readonly ReplicaId[]];
 }
 

@@ -111,7 +111,8 @@ export const india: Scenario = {
       switchable: true,
       hosts: INDIA_HOSTS,
       initial: { wallet: 600 },
-      // Long enough that a link cut, which delays a heartbeat by about 320 ms while rerouting, triggers no election.
+      // Rerouting around a cut link delays a heartbeat by about 320 ms. The election timeout is longer than that, so
+      // such a cut triggers no election.
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800) },
       dynamo: { perRegion: 3 },
     },

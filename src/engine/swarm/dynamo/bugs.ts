@@ -113,14 +113,16 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('first-answer-wins', 'quorum-reads-are-fresh', QUORUMS),
   dynamo('time-out-called-refusal', 'refused-had-no-effect', {
-    // Shorter than the client deadline, so that clients see the coordinator time out.
+    // The coordinator's write timeout is shorter than the client's deadline, so that clients are still waiting when the
+    // coordinator reports a timeout.
     dynamo: { writeTimeout: SECOND / 5 },
     weather: { loss: 20, cut: 30 },
     retries: 0,
     retryAfter: 0,
   }),
   dynamo('repair-not-awaited', 'reads-never-go-back', {
-    // Leave read repair as the only way for a replica to catch up, and send many requests.
+    // Turn off anti-entropy and hinted handoff, so that read repair is the only way for a replica to catch up. A short
+    // `pace` sends many requests.
     dynamo: { antiEntropyInterval: 0, hintedHandoff: false },
     service: { ...QUORUMS.service, readRepair: 'blocking' },
     weather: { ...CALM, loss: 60, block: 30 },
@@ -151,7 +153,8 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,
-    // This bug omits the proposer's id from ballots. Clock skew makes two proposers pick the same number.
+    // The injected bug omits the proposer's id from Paxos ballots, which are derived from the clock. Add clock skew, so
+    // that two proposers sometimes pick the same ballot.
     weather: { ...CALM, skew: 10 },
   }),
   dynamo('accepted-value-ignored', 'serial-is-linearizable', SERIAL),

@@ -24,7 +24,10 @@ import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../proper
 const dynamoSettings = ({ service }: SwarmConditions): DynamoScenarioSettings =>
   service.settings.dynamo ?? {};
 
-/** Checks read-your-writes and monotonic reads only: other clients' writes may arrive out of order. */
+/**
+ * True if no client violated read-your-writes or monotonic reads. The other session guarantees are not checked, because
+ * other clients' writes may arrive out of order.
+ */
 const ownWritesStayed = ({ simulation }: SwarmObservation): boolean =>
   simulation.scenario.clients.every((_, client) => {
     const session = simulation.session(client);
@@ -81,7 +84,10 @@ function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, reado
   return dates;
 }
 
-/** True if every write was applied under a single stamp, however often it was retried. */
+/**
+ * True if every write took effect with only one timestamp. A retry that was applied again would give the same write a
+ * second timestamp.
+ */
 const tookEffectOnce = ({ simulation }: SwarmObservation): boolean =>
   [...stampsByVersion(simulation).values()].every(({ length }) => length === 1);
 
@@ -98,7 +104,8 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
     }
-    // If retries gave a version several timestamps, use the newest, to avoid false violations.
+    // A retried write can give one version several timestamps. Compare this read by the newest of them, so that it is
+    // not wrongly reported as going back in time.
     const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
     return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
   });
@@ -124,7 +131,8 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
         if (compareStamps(date, newest.get(before.key) ?? FIRST_STAMP) > 0)
           newest.set(before.key, date);
       }
-      // If retries gave a version several timestamps, use the newest, to avoid false violations.
+      // Retries can give one version several timestamps. Use the newest for the version that was read, so that the read
+      // is not wrongly reported as too stale.
       const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
       return compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) >= 0;
     });
@@ -166,8 +174,8 @@ const canBeMet = (conditions: SwarmConditions): boolean => {
 };
 
 /**
- * True if a replica that missed a write will eventually get it: by anti-entropy, or by hints if no crash or mode switch
- * can leave it without one.
+ * True if a replica that missed a write is sure to get it eventually. That needs anti-entropy, or else hinted handoff
+ * in a run with no crash or mode switch, since either can leave the replica without a hint.
  */
 const repairs = (conditions: SwarmConditions): boolean => {
   const { antiEntropyInterval = 1, hintedHandoff } = dynamoSettings(conditions);
@@ -175,7 +183,10 @@ const repairs = (conditions: SwarmConditions): boolean => {
   return antiEntropyInterval > 0 || (hintedHandoff !== false && !forgets);
 };
 
-/** True if each key has a single Paxos group. LOCAL_SERIAL has one per region that gets client requests. */
+/**
+ * True if all writes to a key go through the same Paxos group. LOCAL_SERIAL runs a separate group in each region, so it
+ * qualifies only if clients send requests to a single region.
+ */
 function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
   if (service.write !== 'LOCAL_SERIAL') return service.write === 'SERIAL';
   const setup = protocolSetup(service, scenario);
@@ -215,7 +226,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: neverWentBack,
   }),
   safety('changes-replace-what-they-saw', {
-    // Clock skew is allowed here, because a coordinator picks a timestamp above the one it read.
+    // This property holds even under clock skew, because a coordinator gives a write a higher timestamp than that of
+    // the version that it read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
@@ -225,7 +237,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: replacedWhatTheySaw,
   }),
   safety('own-writes-stay', {
-    // This property holds only if each client is always served by its own local replica.
+    // This property needs each client to be served by its own replica throughout. So it is checked only in AP mode,
+    // with the key on every host, and without crashes or clock skew.
     given: (conditions) =>
       conditions.service.mode === 'ap' &&
       quorumsOf(conditions).owners.length === conditions.service.hosts.length &&
@@ -235,7 +248,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Without Paxos, retries are deduplicated only if they reach the same coordinator and it has not crashed.
+    // Check this property only when retries are sure to be deduplicated. Without Paxos, that requires every retry to
+    // reach the same coordinator, and that no host crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

@@ -4,12 +4,18 @@ import type { ClientSettings, Scenario } from '../../scenario/types.ts';
 import type { Dice } from '../dice.ts';
 
 const MS = 1000;
-/** Client deadline: allows losing a Paxos round to every other client in turn, on the slowest network. */
+/**
+ * The clients' deadline. It is long enough for a client to lose a Paxos round to each other client in turn, even on the
+ * slowest network.
+ */
 const PATIENCE: Micros = 4500 * MS;
 /** An initial balance low enough that some payments are declined. */
 const LOW_BALANCE = 60;
 
-/** Moves the last site to its own region. It gets no clients, so LOCAL_SERIAL stays linearizable. */
+/**
+ * Puts the last site in a region of its own and uses LOCAL_SERIAL. That region gets no clients, because LOCAL_SERIAL is
+ * linearizable only among the clients of one region.
+ */
 function withRemoteRegion(scenario: Scenario): Scenario {
   const remote = scenario.sites.at(-1)!.id;
   const main = {
@@ -27,7 +33,10 @@ function withRemoteRegion(scenario: Scenario): Scenario {
   };
 }
 
-/** Makes clients contend for a few keys until faults are repaired, then adds patient clients to check liveness. */
+/**
+ * Makes the clients contend for a few keys until `repairedAt`. To check liveness, adds clients with a long deadline
+ * that start at `recoveredAt`.
+ */
 export function withContention(
   scenario: Scenario,
   dice: Dice,
@@ -38,7 +47,8 @@ export function withContention(
   const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
   const isPoor = dice.chance(30);
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
-    // One client deposits money, so that a declined payment succeeds, and is detected, if a bug reapplies it.
+    // When balances are low (`isPoor`), the first client deposits money. If a bug runs a declined payment a second
+    // time, the deposits let it succeed, which makes the bug detectable.
     const deposits = isPoor && index === 0 && client.workload!.blind !== true;
     const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
     const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };

@@ -38,7 +38,10 @@ export function observeNakamoto(
   };
 }
 
-/** Replicas may disagree on this many of the newest blocks. Without faults, deeper forks are rarer than 1e-6. */
+/**
+ * Replicas' chains may differ in this many of their newest blocks. Without faults, the probability of a deeper fork is
+ * below one in a million.
+ */
 const UNSETTLED = 8;
 
 const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {

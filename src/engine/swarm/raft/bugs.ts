@@ -18,7 +18,10 @@ const raft = (name: RaftBug, promise: string, aim: BugProfileOverrides = {}): Bu
   },
 });
 
-/** Figure 8 of the Raft paper: `place-1` has 900 unreplicated old-term entries, and `place-3` a conflicting newer one. */
+/**
+ * The starting logs for Figure 8 of the Raft paper. Host `place-1` has 900 unreplicated entries from term 2. Host
+ * `place-3` has a conflicting entry from the newer term 3.
+ */
 const FIGURE_8: RaftScenarioSettings = {
   preVote: false,
   checkQuorum: false,
@@ -40,13 +43,15 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { ...CALM, cut: 30, crash: 30 },
   }),
   raft('vote-not-persisted', 'election-safety', {
-    // Near-equal election timeouts: a forgotten vote only matters with two candidates in one term.
+    // Make the election timeouts nearly equal, so that two candidates often run in the same term. Only then can a
+    // replica that forgot its vote in a crash vote twice.
     raft: {
       preVote: false,
       electionTimeoutMin: 150_000,
       electionTimeoutMax: 170_000,
       heartbeat: 100_000,
-      // Avoid leases, under which a restarted replica waits before voting.
+      // Use ReadIndex reads, not leases. With leases a restarted replica waits before it votes, which would hide this
+      // bug of a forgotten vote.
       reads: 'read-index',
     },
     changes: 0,
@@ -75,7 +80,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
   raft('truncate-always', 'leader-completeness', { weather: { hold: 20, delay: 20 } }),
   raft('majority-of-reachable', 'leader-completeness', { weather: { cut: 40 } }),
   raft('snapshot-without-sessions', 'exactly-once', {
-    // Pausing a host makes it handle messages late and out of order, while other replicas receive snapshots.
+    // A snapshot after every entry makes replicas receive snapshots often. Pauses make a host handle its messages late
+    // and out of order in the meantime.
     raft: { snapshotAfter: 1 },
     weather: { pause: 60, crash: 0, loss: 20 },
     pace: SECOND,
@@ -96,8 +102,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { cut: 60 },
   }),
   raft('membership-before-own-term-commit', 'leader-completeness', {
-    // With four voters, two leaders can each remove a different one, leaving disjoint majorities. That needs two
-    // partitions, each right after an election.
+    // This bug shows with four voters: two successive leaders each remove a different voter, which leaves two
+    // majorities that do not overlap. That takes two partitions, each right after an election.
     raft: {
       membership: 'single-server',
       preVote: true,

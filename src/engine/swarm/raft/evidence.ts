@@ -18,7 +18,10 @@ export type RaftEvidence =
       readonly right: number;
     };
 
-/** Explains a violation of `property` from the replicas' current state. Null if the client replies already show it. */
+/**
+ * Finds evidence for a violation of `property` in the replicas' internal state. Returns null if none is needed, because
+ * the replies to clients already show the violation.
+ */
 export function evidenceOf(seen: SwarmObservation, property: string): RaftEvidence | null {
   const { simulation, invariants } = seen;
   const { hosts } = simulation.scenario;

@@ -185,7 +185,10 @@ export class RaftInvariants {
   }
 }
 
-/** Runs the Raft checks on the first service. `replicas` is a callback because the kernel does not exist yet. */
+/**
+ * Returns an observer that checks the Raft invariants on the scenario's first service. `replicas` is a function because
+ * the replicas are created after the observer.
+ */
 export function observeRaft(
   invariants: RaftInvariants,
   replicas: () => readonly ReplicaView[],

@@ -33,7 +33,8 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
   payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // This bug needs a call to wait at a paused host until its cancellation has arrived via another host.
+    // Inject pauses. This bug shows only if a call waits at a paused host, while the call that cancels it arrives first
+    // through another host.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

@@ -15,7 +15,10 @@ function reportedPaid({ flows }: Simulation, { id, outcome }: OperationRecord): 
   return reported === null ? null : reported === 'ok';
 }
 
-/** True if ledgers and clients agree on which payments are paid, and each balance reflects exactly those. */
+/**
+ * True if the services' records and the clients agree on which payments succeeded, and the account balances reflect
+ * exactly those payments.
+ */
 function paidOnce(simulation: Simulation): boolean {
   const money = moneyIn(simulation);
   if (!money) return false;

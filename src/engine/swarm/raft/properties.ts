@@ -54,7 +54,10 @@ function appliedOnce(
   });
 }
 
-/** The voters last requested. Null if a replica missed that request or has crashed since, as an older one may win. */
+/**
+ * The voters named by the scenario's last membership request. Null if an earlier request might win instead, because a
+ * replica was down or paused at the time, or a crash or leadership transfer came later.
+ */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();
   let voters: readonly string[] | null = null;
@@ -90,7 +93,10 @@ function membershipChangeCompleted(
   return named.length === decide.length && named.every((host) => decide.includes(host));
 }
 
-/** True if six disk syncs fit in the client deadline: a reply needs three, and each may queue behind another. */
+/**
+ * True if the disks are fast enough to meet the shortest client deadline. A reply needs three disk syncs, and each may
+ * wait behind one other sync, so six syncs must fit.
+ */
 const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
   const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
   return scenario.hosts.every(({ disk }) => disk?.kind !== 'uniform' || 6 * disk.max < deadline);

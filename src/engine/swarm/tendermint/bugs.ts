@@ -17,8 +17,8 @@ const tendermint = (name: TendermintBug, aim: BugProfileOverrides): Bug => ({
 
 export const TENDERMINT_BUG_CASES: readonly Bug[] = [
   tendermint('votes-of-reachable', { weather: { cut: 40 } }),
-  // This bug needs one replica to decide a block while the others start a new round. Lost votes and very short timeouts
-  // cause that, so no other faults are needed.
+  // The `lock-forgotten` bug shows only if one replica decides a block while the others start a new round. Lost votes
+  // and very short timeouts bring that about, so no other faults are injected.
   tendermint('lock-forgotten', {
     places: 4,
     weather: CALM,

@@ -10,7 +10,8 @@ export function drawTendermint(dice: Dice, hosts: readonly string[]): Tendermint
     { length: dice.chance(80) ? f : dice.between(0, f) },
     () => left.splice(dice.below(left.length), 1)[0]!,
   );
-  // Many rounds outlast the shortest of these timeouts, so replicas are often in different rounds.
+  // The shortest choice, 20 ms, is less than many rounds take. That is deliberate: replicas then time out often and end
+  // up in different rounds.
   const timeout = dice.oneOf([20_000, 100_000, 300_000]);
   return { byzantine, timeout, equivocation: dice.chance(75) ? 'random' : 'split' };
 }

@@ -14,7 +14,10 @@ export function observeTendermint(
   broken: Set<string>,
   replicas: () => readonly ReplicaView[],
 ): Observer {
-  /** By height: the first block that a correct replica decided, including its requests, since an id can be forged. */
+  /**
+   * For each height, the first block that any correct replica decided. The block's requests are stored too, because a
+   * Byzantine replica could reuse a block id with different requests.
+   */
   const decided: string[] = [];
   /** By replica: how many of its decided blocks have been checked since it last started. */
   const compared = new Map<number, number>();

@@ -87,7 +87,8 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
   'one-way-slow': { settings: [policy('every', ms(5000))], timeline: ONE_WAY },
-  // A double spend: client Meera's fast payment (at level ONE) falls between the read and write of client Kabir's.
+  // A double spend. Client Kabir's payment reads the balance, client Meera's faster payment (at level ONE) then
+  // completes, and only afterwards does Kabir's payment write.
   money: {
     settings: ALL_AT_ONCE,
     timeline: [pays('meera', 400, ms(2540)), pays('kabir', 300, ms(2500))],
@@ -95,7 +96,10 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'money-quiet': { timeline: [pays('meera', 400, ms(2500)), pays('kabir', 300, ms(2500))] },
 };
 
-/** Returns a builder of expected results (`Claim`) for one strategy and variant, measured at time `at`. */
+/**
+ * Returns a function that declares the expected range of a metric (a `Claim`) under the given strategy and scenario
+ * variant. If `at` is given, the metric is measured at that simulated time.
+ */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimsOn<typeof READINGS>({
     ...(strategy && { strategy }),
@@ -123,13 +127,15 @@ export const CLAIMS = [
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // In 30 s a replica can change its rule up to 30 times, or up to 4 times if each change is held for 10 s.
+  // Number of policy rule changes on one replica in 30 s: up to 30 with no hold time, and at most 4 if a replica must
+  // keep each new rule for 10 s.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
 
   on('quorum', 'storm', AFTER_STORM)('storm-quorum', 'in-storm', [0.33, 0.53]),
-  // Availability varies by seed, because the storm takes each link down at random for 10% ± 2.5% of the time.
+  // Availability varies by seed, so the expected range is wide. The simulated storm takes each link down at random, for
+  // 10% ± 2.5% of the time.
   {
     ...on('quorum', 'storm-datagrams', AFTER_STORM)('datagram-quorum', 'in-storm', [0.66, 0.81]),
     mean: [0.7, 0.8] as const,
@@ -144,7 +150,8 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // Most runs double-spend. In a few, queueing delays one payment's read until it sees the other, so it is declined.
+  // Most seeds produce one double spend. In a few, one payment waits in a queue long enough to see the other payment
+  // and is declined, so the count is 0.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

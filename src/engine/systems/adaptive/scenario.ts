@@ -45,7 +45,10 @@ export const policy = (field: string, value: Setting['value']): Setting => ({
   value,
 });
 
-/** Settings that enable only these policy rules, with `level` as the base level (default QUORUM). */
+/**
+ * Builds settings that enable the policy rules named in `rules` and disable the rest. `level` is the read and write
+ * consistency level used while no rule applies; it defaults to QUORUM.
+ */
 const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...(level
     ? ['read', 'write'].map((field) => ({ path: `services.shop.${field}`, value: level }))

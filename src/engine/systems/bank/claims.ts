@@ -59,7 +59,8 @@ const hyderabad = { site: 'hyderabad' } as const;
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Measure recovery time at the standby's site, since the primary's clients are not redirected there.
+  // Recovery time (RTO) is measured for the clients at the standby's site, Hyderabad. The clients at the primary's site
+  // are never redirected to the standby, so the failover does not help them.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
@@ -75,7 +76,10 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/** Builds the expected results (`Claim`) of one variant and strategy, measured at `at` seconds. */
+/**
+ * Builds one expected result (`Claim`) per row, each a metric and its allowed range. All are measured at `at` seconds,
+ * in the given scenario variant and strategy.
+ */
 const about = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
@@ -89,20 +93,24 @@ const about = (variant: string, strategy: string, at: number, ...rows: Row[]): C
 const AUTOMATIC: Row = ['rto', [7800, 8500]];
 
 export const CLAIMS: Claim[] = [
-  // Expected loss: the log was last shipped 0.5 s before the crash, and 50 payments/s x 0.5 s = 25.
+  // About 25 payments are lost: the log was last shipped to the standby 0.5 s before the crash, and 50 payments are
+  // made per second.
   ...about('site-lost', 'async', 20, ['median', [9, 14]], ['lost', [12, 40]], ['rpo', [350, 550]]),
   // Recovery takes 8 s: 5 s to detect the failure, and 3 s for the standby to take over.
   ...about('site-lost', 'async', 20, AUTOMATIC),
   ...about('site-lost', 'sync', 20, ['median', [37, 50]], ['lost', 0], AUTOMATIC),
-  // Recovery is one election of 0.4 to 0.8 s; a split vote adds as much again.
+  // The recovery time (`rto`, in ms) is that of one Raft election, 0.4 to 0.8 s. A split vote requires a second
+  // election, which takes as long again.
   ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
   ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
-  // Expected unanswered: 50 payments/s for the 25 s partition, plus up to 1 s to re-elect a leader, ± 20.
+  // About 50 payments/s go unanswered for the 25 s of the partition, and for up to 1 s more while a leader is elected.
+  // That is 1,250 to 1,300, with a margin of 20 on each side.
   ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
-  // Expected loss: Mumbai acknowledges 25 payments/s without its standby for the 10 s before it crashes.
+  // Expect about 250 lost payments: the primary acknowledges 25 payments/s for 10 s without replicating them to its
+  // standby, and then crashes.
   ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
-  // Lost: the old primary's 625 payments during the 25 s partition, plus 50 not yet replicated before it. The standby
-  // confirms 25 a second for the 17 s after its takeover.
+  // `lost`: the old primary accepts 625 payments during the 25 s partition, and had 50 unreplicated before it.
+  // `second-confirmed`: the standby confirms 25 payments/s for the 17 s after it takes over.
   ...about(
     'partition',
     'async',
@@ -114,10 +122,12 @@ export const CLAIMS: Claim[] = [
   // The cut-off primary has no outage under asynchronous replication, but is out for all 10 s under majority quorums.
   ...about('partition', 'async', 34, ['rto-mumbai', 0]),
   ...about('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
-  // No split brain: cut off from its synchronous standby, Mumbai acknowledges nothing and steps down.
+  // With synchronous replication there is no split brain: once the primary is cut off from its standby, it acknowledges
+  // no writes and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
-  // The slowest payment in a switchover: 40 ms if forwarded, plus up to 28 ms if sent back and 132 ms to change voters.
+  // In a planned switchover, the slowest payment takes 40 to 200 ms: 40 ms when it is forwarded, plus up to 28 ms if it
+  // is sent back, plus up to 132 ms while the voting members change.
   ...about('drill', 'async', 22, ['slowest', [40, 200]]),
   // The slow standby handles only 20 of the 50 payments per second, which caps availability at about 40%.
   ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),

@@ -84,7 +84,8 @@ export const secondSite: Scenario = {
         electionTimeoutMin: ms(400),
         electionTimeoutMax: ms(800),
         checkQuorum: true,
-        // Long enough to hold requests during a planned switchover.
+        // A replica without a leader holds requests for this long before failing them. 250 ms is enough to bridge a
+        // planned switchover.
         gather: ms(250),
       },
       policy: {
@@ -121,7 +122,8 @@ export const secondSite: Scenario = {
   strategies: {
     async: [set('raft.members', ['mumbai'])],
     sync: SYNCHRONOUS,
-    // `checkQuorum` is off so that a primary waiting for its standby stays leader and can acknowledge later.
+    // Semi-synchronous replication. `checkQuorum` is off so that a primary that cannot reach its standby remains
+    // leader, and can acknowledge the waiting writes later.
     'semi-sync': [
       ...SYNCHRONOUS,
       set('policy.rules.alone.off', false),

@@ -3,7 +3,10 @@ import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
 import { MERGED_STOCK, minute, tapAgain } from './scenario.ts';
 
-/** Scenario variants. `remedies` applies both the payment fix and the stock fix, which are independent. */
+/**
+ * Scenario variants. In `new-id`, a customer retries a payment under a new id. `remedies` applies two independent
+ * fixes: retries keep the same id, and stock counts are merged.
+ */
 export const VARIANTS: Record<string, Variant> = {
   'new-id': { settings: tapAgain('new') },
   remedies: { settings: [...tapAgain('same'), ...MERGED_STOCK] },
@@ -54,14 +57,16 @@ export const CLAIMS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // Requests that commit after their client timed out: up to 40 a second for the 5 s before admission control starts.
+  // Counts customers who were charged but never told, because the payment committed after their client timed out.
+  // Expect at most 200: up to 40 a second for the 5 s before admission control starts.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),
   // Count double charges at 59 s, just before the scripted operator intervenes in payments.
   on('story', 'new-id', 59)('charged-twice', [10, ANY]),
   on('story', 'remedies', 70)('charged-twice', 0),
-  // A CRDT counter loses no sale but oversells: each city resells stock that others sold moments earlier.
+  // With the stock in a CRDT counter, no sale is lost, but the stock left goes negative. Each city sells items that
+  // another city sold moments earlier.
   on('story', 'remedies', 70)('left', [-40, -1]),
   on('room-first', 'new-id', 15)('charged-twice', [0, 100]),
   on('room-first', 'remedies', 15)('charged-twice', 0),

@@ -1,10 +1,16 @@
-/** A fictional sale in which 100 requests/s overload hosts that can serve 40. One story minute is 1 simulated second. */
+/**
+ * A fictional online sale in which 100 requests/s overload hosts that can serve 40 requests/s. One simulated second
+ * stands for one minute of the sale.
+ */
 import type { Micros } from '../../model.ts';
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, ServiceSettings, Setting } from '../../scenario/types.ts';
 
-/** Converts story minutes since the sale opened to simulated time. */
+/**
+ * Converts minutes since the fictional sale opened to simulated time. The sale opens 30 s into the run, and each of its
+ * minutes lasts one simulated second.
+ */
 export const minute = (count: number): Micros => ms(30_000 + count * 1000);
 
 export const PIECES = 2500;
@@ -13,7 +19,10 @@ const SERVICES = ['pay', 'stock'] as const;
 /** Number of clients per service. `REGULARS` of them are already active before the sale. */
 const CLIENTS = 100;
 const REGULARS = 4;
-/** The admission queue's rate in requests/s, which is about 35 per service. */
+/**
+ * The number of requests per second that the admission queue lets through. The payment and stock services each get
+ * about half.
+ */
 const ROOM_RATE = 70;
 
 const numbers = Array.from({ length: CLIENTS }, (_, i) => i + 1);
@@ -37,7 +46,10 @@ const client = (id: string, of: string, city: string): ClientSettings => ({
   deadline: ms(850),
 });
 
-/** Builds a service's background clients. Each models a stream of customers, one request per second. */
+/**
+ * Builds the background clients of the service `of`. Each client stands for many customers and sends about one request
+ * per second.
+ */
 const customers = (name: string, of: string, keyOf: (n: number) => string, amount: number) =>
   numbers.map((n): ClientSettings => ({
     ...client(`${name}-${n}`, of, CITIES[n % CITIES.length]!),

@@ -15,7 +15,7 @@ export const STORY_READINGS: Readings = {
 
 const START = -2;
 
-/** Builds a demo step at `time` story minutes after the sale opens. */
+/** Builds a demo step. `time` is in minutes after the sale opens, on the case study's fictional clock. */
 const at = (time: number, action: Action | null, say?: string): TryStep => ({
   after: minute(time) - minute(START),
   ...(action && { action }),

@@ -47,7 +47,10 @@ export const READINGS = {
 
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/** Sets of cities whose clients get replies. `ANSWERED` gives one set per consistency level and partition. */
+/**
+ * Shorthands for which of Mumbai and Delhi can still serve their clients. For each consistency level, `ANSWERED` lists
+ * one of these per entry of `PARTITIONS`.
+ */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];
@@ -67,8 +70,8 @@ const cut = (name: string, at: number): Intervention => ({
 });
 
 /**
- * Builds a scenario variant that starts this partition and, from 1 s later, makes one payment in Mumbai and one in
- * Delhi.
+ * Builds a scenario variant in which the named partition starts at 0.2 s ('joined' means no partition). A client in
+ * Mumbai then pays at 1.2 s, and a client in Delhi at 1.5 s.
  */
 const cell = (partition: string): Variant => ({
   timeline: [
@@ -123,7 +126,7 @@ export const CLAIMS = [
   on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
   on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),
   on('no-rival', 'each-quorum')('each-quorum-write', 'write-p50', [52, 59], WRITTEN),
-  // Paxos takes four round trips.
+  // A Paxos (SERIAL) payment takes four round trips, so it is about four times as slow as a QUORUM write.
   on('no-rival', 'serial')('serial-payment', 'payment-p50', [165, 185], PAID),
   on('no-rival', 'local-serial')('local-serial-payment', 'payment-p50', [11, 17], PAID),
 

@@ -22,7 +22,10 @@ const behind = (percentile: number, filter: Filter) =>
 const asha = { client: TRACK.watcher };
 const calm = { from: ms(5000), to: CUT.at };
 const inCut = { from: CUT.at, to: HEAL.at };
-/** Selects the cut-off site's requests during the partition, with margins for detecting the cut and for the heal. */
+/**
+ * A filter for the requests from the isolated site during the partition. It skips the first 0.5 s, while the cut is
+ * being detected, and the last 1 s before the heal.
+ */
 const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
 const inRain = { from: ms(40_000) };
 
@@ -39,7 +42,8 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // Measured at Vashi, because its clients read the positions of the cut-off riders in Andheri.
+  // How far the delivery riders in the cut-off district (Andheri) appear to move. It is measured at Vashi, because the
+  // clients there read those riders' positions.
   'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
   'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),
@@ -63,28 +67,33 @@ const atHeal = { at: HEAL.at };
 const soonAfter = { at: ms(80_000) };
 
 export const CLAIMS = [
-  // Expected position error: a position is 0 to 5 s old plus 0.1 s in transit, and riders move 6.94 m/s.
+  // The expected error of a rider's displayed position, in metres. The position is 0 to 5 s old, plus 0.1 s in transit,
+  // and the rider moves at 6.94 m/s, so the median error is about 18 m.
   clock('calm-median', 'calm-median', [14, 21]),
   clock('calm-worst', 'calm-worst', [0, 40]),
   clock('available', 'availability', 1),
-  // Worst position error: the distance ridden in the 32 s partition plus up to 5 s before it.
+  // The worst error in a delivery rider's shown position, in metres. A rider moves at 6.94 m/s, and the position is
+  // stale for the 32 s of the partition plus up to 5 s before it.
   clock('cut-worst', 'cut-worst', [220, 265]),
   // A clock one minute fast makes an old position win under last-write-wins, so the rider appears to jump back, freeze,
   // then leap ahead.
   clock('clock-back', 'back', [100, 175]),
   clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
   clock('clock-leap', 'leap', [415, 490]),
-  // With logical clocks, an old position wins only until the next write, so only about 70% of runs show a jump back.
+  // With logical clocks, a delivery rider's old position replaces a newer one only until the next write. So the rider
+  // appears to jump backwards in only about 70% of runs.
   logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
   logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
   sequence('sequence-back', 'all-back', 0, soonAfter),
-  // A position changes every 5 s and is read every 3 s, so it appears unchanged for 3 s or 6 s.
+  // The rider's position is written every 5 s and read every 3 s. A reader therefore sees it stand still for one or two
+  // read intervals: 3 s or 6 s.
   sequence('sequence-standstill', 'healed-standstill', [2900, 6100], soonAfter),
-  // Expected reads on the cut-off side: nine clients, 10 or 11 reads each.
+  // Nine clients are on the cut-off side of the partition. Each makes 10 or 11 reads, which gives 90 to 99.
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // Clock skew freezes the rider's position for 60 or 65 s. Reads 3 s apart measure that only roughly.
+  // With clock skew, the delivery rider's displayed position freezes for 60 or 65 s. It is read only every 3 s, so the
+  // expected range is a little wider.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),

@@ -9,7 +9,10 @@ const FAST: Action = { kind: 'speed', factor: 3 };
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
 const stormy = STORM.fibres.filter((id) => id !== 'western-line');
 
-/** A partition demo in which the rider and his customer stay on different sides. */
+/**
+ * Builds a demo in which a network partition separates a delivery rider from the customer who tracks his position.
+ * `first` lists the setup actions.
+ */
 const partition = (id: string, first: Action[]): Try => ({
   id,
   from: ms(6000),
@@ -21,7 +24,10 @@ const partition = (id: string, first: Action[]): Try => ({
   ],
 });
 
-/** A clock skew demo with the same faults, at the same times, as the `partition` variant. */
+/**
+ * Builds a demo of clock skew during a partition. It injects the same faults at the same times as the case study's
+ * `partition` variant.
+ */
 function skewedClock(id: string, first: Action[]): Try {
   const from = CUT.at - ms(4000);
   const after = ({ at }: { readonly at: number }): number => (at - from) / 1000;

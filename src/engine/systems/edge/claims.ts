@@ -48,7 +48,10 @@ const share = (filter: Filter): NamedReading => ({
   unit: 'share',
 });
 
-/** The partition's time span, with margins for detecting the cut and for requests that finish after the heal. */
+/**
+ * The part of the partition that is measured. It starts late, to let replicas detect the cut, and ends early, to
+ * exclude requests that would finish after the heal.
+ */
 const inCut = { from: CUT + ms(500), to: HEAL - ms(800) };
 const atEdge = { site: 'ahmedabad', ...inCut };
 const inRegion = { site: ['ahmedabad', 'goa'], ...inCut };
@@ -116,12 +119,15 @@ const on = (variant: string, strategy = 'home', at = COUNTED) => {
 const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
-/** Expected read availability at a cut-off replica with a 5 s staleness limit: about 4 s of the 38.7 s measured. */
+/**
+ * Expected share of reads that a cut-off replica answers under a 5 s staleness limit: it answers for about 4 s of the
+ * 38.7 s measured. Gives the range for one run and for the mean.
+ */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
 export const CLAIMS = [
-  // Expected latency: a 14.2 ms round trip to the leader plus 2.4 ms to commit. A leader in another region is 26 to 31
-  // ms further each way.
+  // A payment is expected to take a 14.2 ms round trip to the leader plus 2.4 ms to commit. Reaching a leader in
+  // another region (`exact-far-median`) adds 26 to 31 ms each way.
   edgeOff('pay-median', [14, 22]),
   edgeOff('exact-near-median', [14, 22]),
   edgeOff('exact-far-median', [60, 90]),
@@ -144,7 +150,8 @@ export const CLAIMS = [
   // A half-speed clock stretches the 5 s staleness bound to 10 s, so the replica serves reads that violate the bound.
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
-  // Both payments succeed, because they are 20 ms apart and replication between their sites takes 41 ms.
+  // In the `race` variant both payments succeed (Rs 700 in total), because they are made 20 ms apart and replication
+  // between their sites takes 41 ms.
   on('race', 'everywhere', ms(4000))('paid', 700),
   on('no-race', 'everywhere', ms(4000))('paid', 400),
   on('race', 'home', ms(4000))('paid', 400),

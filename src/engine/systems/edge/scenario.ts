@@ -11,7 +11,10 @@ const REGIONS = [
   { id: 'delhi', lon: 77.209, lat: 28.6139, toCloud: 17 },
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716, toCloud: 12 },
 ];
-/** The edge sites. Their clients read the wallets used at sites `near` (same region) and `far` (another). */
+/**
+ * The edge sites. Each site's clients read the wallets of two sites: `near`, which is in the same region, and `far`,
+ * which is in another region.
+ */
 const EDGES = [
   { id: 'ahmedabad', lon: 72.5714, lat: 23.0225, home: 'mumbai', near: 'goa', far: 'lucknow' },
   { id: 'goa', lon: 73.8278, lat: 15.4909, home: 'mumbai', near: 'ahmedabad', far: 'chennai' },
@@ -122,7 +125,10 @@ const CLOUD_OFF = {
   groups: [],
 };
 
-/** Runs a host's clock at half speed, which breaks staleness bounds. A fixed offset would not. */
+/**
+ * Runs the Ahmedabad host's clock at half speed. The host then underestimates the age of its data and can exceed a
+ * staleness bound, which a constant clock offset would not cause.
+ */
 export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
 
 export const pays = (client: string, amount: number): Untimed<Intervention> => ({

@@ -24,7 +24,8 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // Each `price` is assumed: the cost of a cancelled order here, and a 5% margin for a missed sale.
+  // Each `price` is an assumed cost in rupees per item. For `oversold` it is the cost of cancelling an order. For
+  // `sales-missed` it is a 5% profit margin.
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],
@@ -113,7 +114,8 @@ export const CLAIMS: Claim[] = [
     ['paid-without-order', 0],
     ['unfinished', 0],
   ),
-  // Only the cut-off city's 25 cash-on-delivery buyers cause overselling; its others cannot pay during the partition.
+  // About 25 items are oversold: one for each cash-on-delivery buyer in the city that the partition cuts off. That
+  // city's other buyers cannot pay during the partition, so they buy nothing.
   ...about('sale', 'stock-ap', ['sold', [79, 86]], ['oversold', [19, 26]], ['held', 0]),
   ...about('calm', 'stock-ap', ['oversold', [0, 1], { at: 45 * SECOND }]),
   ...about('plenty', null, ['oversold', 0], ['sales-missed', [40, 50]]),

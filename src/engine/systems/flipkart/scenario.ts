@@ -14,13 +14,19 @@ export const SALE = { from: 10 * SECOND, to: 40 * SECOND };
 export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
-/** The stock key. Checkout keys share its `stock:` prefix, so that the UI shows buyers beside the stock. */
+/**
+ * The service and key that hold the stock of phones. The checkout keys also start with `stock:`, so that the UI shows
+ * the buyers next to the stock.
+ */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };
 const ONLINE = 'stock:';
 const ON_DELIVERY = 'stock:cash-';
 
-/** The cash-on-delivery saga, which has no payment step. A stage without a timeout retries after 1, 2, 4 and 8 s. */
+/**
+ * The saga for a cash-on-delivery order, which has no payment step. In a stage that has no timeout, a call is retried
+ * after 1, 2, 4 and 8 s.
+ */
 const CASH = {
   request: 'pay',
   calls: {
@@ -38,7 +44,8 @@ const CASH = {
       onTimeout: 'no-stock-reply',
     },
     ordering: { call: ['order'], onOk: 'ordered', onDeclined: 'no-stock-reply' },
-    // Release even a declined reservation, because a retry of it may still be in flight and succeed.
+    // Release the stock even though the reservation was declined: a retry of the reservation may still be in flight,
+    // and could succeed.
     'sold-out': { call: ['release'], reply: 'insufficient', onOk: 'declined' },
     'no-stock-reply': { call: ['release'], reply: 'timed-out', onOk: 'cancelled' },
     ordered: { reply: 'ok' },

@@ -22,7 +22,10 @@ const RETRIED: Reading = {
   ],
 };
 
-/** This case study's metrics. Each `price` is an assumed cost: of a revoked berth, or of an unsold one. */
+/**
+ * The metrics of the train booking case study. `price` is the assumed cost in rupees of each berth that was sold twice
+ * (`sold-twice`) or left unsold (`empty`).
+ */
 export const READINGS = {
   confirmed: { ...CONFIRMED, unit: 'count' },
   'sold-twice': {
@@ -92,13 +95,15 @@ export const CLAIMS = [
     [2400, 3500],
     { at: SETTLED },
   ),
-  // Three berths stay unsold, because Chennai has only 12 clients for its quota of 15.
+  // With the train's berths split into a quota per city, three stay unsold: Chennai has a quota of 15 but only 12
+  // clients.
   ...outcome(
     'split',
     { confirmed: 57, 'sold-twice': 0, 'retried-share': [0.08, 0.25], 'last-answer': [2500, 9000] },
     { 'mumbai-answered': 72, 'sold-twice': 0 },
   ),
-  // Some clients have to retry, because Delhi's replica must process every other centre's bookings as well as its own.
+  // Some clients have to retry, because Delhi's replica is overloaded: besides its own bookings, it must process those
+  // replicated from every other booking centre.
   ...outcome(
     'later',
     {

@@ -46,7 +46,10 @@ const person = (id: string, site: string): ClientSettings => ({
   deadline: ms(1900),
 });
 
-/** A workload of exactly one request per client: its request interval is as long as the booking rush. */
+/**
+ * A workload in which each client sends exactly one request, because the gap between requests (`RUSH`) is as long as
+ * the whole booking period.
+ */
 const ONE_TAP = {
   kind: 'open-loop' as const,
   start: TEN_O_CLOCK,

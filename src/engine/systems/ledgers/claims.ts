@@ -28,7 +28,10 @@ const answered = (filter: Filter = {}): Reading => ({
   ],
 });
 const count = (reading: Reading) => ({ ...reading, unit: 'count' }) as const;
-/** A metric that is 1 if `reading` is above 0, so its mean is the fraction of runs in which that happens. */
+/**
+ * Turns a count (`reading`) into a metric that is 1 if the count is above 0, and otherwise 0. Its mean over many runs
+ * is the fraction of runs in which the counted event happened.
+ */
 const ifAny = (reading: Reading) => ({ op: 'min', of: [1, reading], unit: 'share' }) as const;
 
 const undone = { measure: 'lostWrites', cause: 'rollback' } as const;
@@ -111,12 +114,13 @@ export const CLAIMS = [
   votes('votes-no-fork', 'forked-blocks', 0),
   on('votes', 'one-rack')('votes-one-rack', 'others-answered', 1, AFTER_PAYMENTS),
 
-  // In 96% of runs the cut-off side (Delhi) mines the 6 blocks that confirm its payments, so every wallet is spent
-  // twice.
+  // In 96% of runs, the cut-off side (Delhi) mines the 6 blocks needed to confirm its own payments. The other side
+  // confirms its payments too, so every wallet is spent twice.
   chain('chain-twice', 'all-paid-twice', [0, 1], { mean: [0.85, 1] }),
   chain('chain-undone', 'undone-less-twice', 0),
   chain('chain-converges', 'diverged', 0),
-  // Expected discarded blocks: the shorter of the two sides' forks, whose mean lengths are 12.9 and 17.1 (Poisson).
+  // When the partition heals, the shorter of the two sides' forks is discarded. The fork lengths are Poisson with means
+  // of 12.9 and 17.1 blocks, so the shorter one averages about 12.
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
   on('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),
@@ -124,6 +128,7 @@ export const CLAIMS = [
   on('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], { mean: [0.97, 1] }),
 
   on('votes', 'byzantine')('byzantine-stops', 'answered', 0, AFTER_PAYMENTS),
-  // At most 37 double spends: that many wallets have a client in both Delhi and Bengaluru.
+  // A double spend needs a wallet that is used from both Delhi and Bengaluru. There are 37 such wallets, hence the
+  // upper bound.
   on('votes', 'byzantine-majority')('byzantine-wins', 'double-spends', [1, 37], AFTER_PAYMENTS),
 ];

@@ -25,7 +25,10 @@ const protocol = (name: string): Action => ({ kind: 'strategy', name });
 const speed = (factor: number): Action => ({ kind: 'speed', factor });
 const set = (...settings: Setting[]): Action => ({ kind: 'settings', settings });
 
-/** A demo that cuts Delhi off after 1 s. At 2 s, clients Kabir and Divya pay ₹700 in total from a shared ₹500. */
+/**
+ * Builds a demo in which clients Kabir and Divya pay ₹700 in total from a shared balance of ₹500, 2 s after the demo
+ * starts. The scenario's own timeline cuts Delhi off 1 s before they pay.
+ */
 const bothPay = (id: string, strategy: string, steps: TryStep[], ...first: TryStep[]): Try => ({
   id,
   from: ms(9000),

@@ -38,26 +38,31 @@ const ALL = CITIES.length;
 export const CLAIMS = [
   // Every like is answered: the round trip to the local replica takes 2 ms, and the deadline is 250 ms.
   merged('likes-answered', 'likes-availability', 1),
-  // Likes missed per city in the partition: 40 remote fans x 30 s / 0.4 s per like = 3,000 (SD 8).
+  // During the partition, each city misses the likes made by the 40 fans in the other cities. Each fan likes every 0.4
+  // s for 30 s, which makes 3,000 likes (standard deviation 8).
   merged('likes-apart', 'likes-missing', [2950, 3050], { at: CUT.to - 1 }),
-  // After the heal, hints are sent on the first heartbeat received; anti-entropy takes at most 2 s more.
+  // The replicas converge 30 to 2,500 ms after the partition heals: hinted handoff starts at the first heartbeat
+  // received, and anti-entropy takes at most 2 s more.
   merged('likes-agree', 'convergence', [30, 2500]),
   merged('likes-lost', 'likes-missing', 0),
-  // Last-write-wins discards the 1,500 likes that each of two cities made during the partition, plus about 2,100
-  // concurrent likes outside it.
+  // Last-write-wins loses about 5,100 likes: the 1,500 that each of two cities made during the partition, plus about
+  // 2,100 that were overwritten by concurrent likes at other times.
   lastWriteWins('likes-lost-lww', 'likes-missing', [4900, 5300]),
-  // An add wins over a concurrent remove; an item that was observed and removed stays removed.
+  // The shared list is an add-wins set. After merging, an item that was added and concurrently removed is kept, while
+  // one that was simply removed stays removed.
   merged('list-kept', 'lists-merged', ALL, { at: LATER }),
   // Each city has written its own version of the list, so there is one sibling per city.
   siblings('list-versions', 'list-siblings', ALL, { at: LATER }),
   // Removed items come back, because the sibling versions from Delhi and Bengaluru still contain them.
   siblings('list-back', 'lists-with-removed-items', ALL),
-  // Concurrently typed words do not interleave, because character ids decide their order, not time.
+  // Words typed concurrently in different cities stay whole after merging, because the text CRDT orders characters by
+  // their ids and not by the time at which they were typed.
   merged('page-whole', 'pages-whole', ALL),
   backwards('page-backwards', 'pages-whole', ALL),
   // Each city sells the full stock of seats to its own buyers, so the merged counter goes negative.
   merged('seats-left', 'seats-left', SEATS - ALL * SEATS),
   escrow('seats-shared-sold', 'seats-sold', SEATS),
-  // If only one city has buyers, it sells only its own share of the seats; the other cities' shares stay unsold.
+  // With escrow, each of the `ALL` cities may sell only its own share of the seats. So if only one city has buyers,
+  // just `SEATS / ALL` seats are sold.
   oneCity('seats-one-city', 'seats-sold', SEATS / ALL),
 ];

@@ -71,7 +71,10 @@ export const ACTS: readonly Intervention[] = [
   ...typed((sign) => ['write', { text: sign }], false),
 ];
 
-/** Types each word last character first, always inserting right after the heading. */
+/**
+ * A variant of the scripted text edits in which clients type each word backwards. Every character is inserted right
+ * after the heading, so the word still reads correctly.
+ */
 export const BACKWARDS: readonly Intervention[] = [
   ...ALIKE,
   ...typed((sign) => ['insert', { at: HEADING.length, text: sign }], true),

@@ -85,22 +85,26 @@ export const CLAIMS: Claim[] = [
     ['unpaid-lunch', 0],
     ['extra-points', 0],
   ),
-  // Without faults, neither dual-write strategy shows its flaw.
+  // Without faults, the two unsafe strategies (`dual-write` and `charge-first`) harm no customer.
   ...about(null, 'dual-write', ...NO_VICTIM),
   ...about(null, 'charge-first', ...NO_VICTIM),
-  // Expected orders charged but never cooked: 10 orders/s x 5 s with the kitchen service cut off.
+  // The `dual-write` strategy charges for orders that the cut-off kitchen service never cooks. Expected: 10 orders/s x
+  // 5 s of partition = about 50.
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
-  // Catch-up time: routes recover 0.2 s after the heal, and the outbox retries every second.
+  // The backlog of orders should reach the kitchen service within 1.3 s of the heal: routing takes 0.2 s to recover,
+  // and the outbox retries once a second.
   ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
-  // Of the unanswered orders, 4 in 5 are cooked but never recorded; the rest are sold out and refunded.
+  // Of about 50 unanswered orders, 4 in 5 are cooked but never recorded (`no-order`). The others are for a sold-out
+  // dish, and are refunded.
   ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
   ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
-  // Lost refunds: sold-out orders charged in the 5 s before the cut, 10 orders/s x 5 s x 1/5.
+  // Expect about 10 customers to pay and get neither lunch nor a refund: 10 orders/s are charged in the 5 s before the
+  // partition, and 1 in 5 of them is sold out and loses its refund.
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
-  // For about 20 orders (those placed from 40 to 42 s), the refund overtakes the delayed charge, so the customer pays
-  // but gets no lunch.
+  // With this bug, a refund that overtakes its delayed charge is forgotten. That affects about 20 lunch orders (those
+  // placed from 40 to 42 s), whose customers pay but get no lunch.
   ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
   ...about('pay-congested', null, ...NO_VICTIM),
   // Every reward is applied twice: the first retry is sent after 1 s, but the reply takes 1.2 s.

@@ -6,7 +6,10 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/** Key prefix in every service. It makes the UI label the key as an account at the `pay` service. */
+/**
+ * Every service stores its keys under this prefix. The UI treats a key with this prefix as an account held by the `pay`
+ * service.
+ */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 

@@ -6,7 +6,10 @@ import { claimsOn } from '../system.ts';
 import type { Claim, Variant } from '../system.ts';
 import { COPY, LINK, MOVE, SERVICE, SLOW_MACHINES, TRIAL, migration } from './scenario.ts';
 
-/** A variant that cuts the link to the new sites for 10 s, starting at `at`. */
+/**
+ * Builds a variant of the migration scenario in which the link to the new database's sites is cut for 10 s, starting at
+ * `at`.
+ */
 const cutFrom = (at: Micros): Variant => ({
   timeline: [
     ...migration.timeline,
@@ -22,7 +25,10 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   slow: { settings: SLOW_MACHINES },
 };
 
-/** Selects acknowledged payments that the new database lacks and the application no longer retries. */
+/**
+ * Selects the acknowledged payments that were applied to the old database but not to the new one, and that the
+ * application has given up retrying.
+ */
 const ONLY_OLD = {
   outcome: 'ok',
   stage: 'given-up',
@@ -45,7 +51,8 @@ export const READINGS = {
   median: { ...payments, last: 3 * SECOND },
   'median-before': { ...payments, to: MOVE },
   slowest: { measure: 'latency', percentile: 100, unit: 'ms' },
-  // Counts requests delayed by the cut-over, as those slower than 70 ms. A normal request takes at most 65 ms.
+  // Counts the requests that the migration's cut-over delayed: all requests minus those answered within 70 ms. An
+  // undelayed request takes at most 65 ms.
   held: {
     op: 'minus',
     of: [
@@ -84,13 +91,16 @@ const UNNOTICED: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  // The 12 s copy leaves 60 requests/s x 11.7 s unanswered; those of its last 0.3 s are queued instead.
+  // The database is stopped for a 12 s copy. Requests in its last 0.3 s wait and then succeed, so about 60 requests/s ×
+  // 11.7 s = 700 go unanswered.
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
-  // Without faults, dual writes lose nothing, so their flaw stays hidden.
+  // Expect about 300 lost payments (30 per second during the 10 s partition), worth about Rs 16,500 (Rs 55 each on
+  // average).
   ...about('calm', 'dual-writes', 'moved', ...UNNOTICED),
-  // Expected loss: 30 payments/s during the 10 s cut, of Rs 55 on average.
+  // About 300 payments are lost (30 a second during the 10 s partition). At Rs 55 on average, about Rs 16,500 is
+  // recorded only in the old database.
   ...about(
     'cut-before',
     'dual-writes',
@@ -108,13 +118,15 @@ export const CLAIMS: Claim[] = [
     // Requests delayed by the cut-over: 60 requests/s x 0.1 s = 6, plus or minus two standard deviations.
     ['held', [1, 12]],
   ),
-  // The slowest request takes from 55 ms (a normal payment) to 400 ms (one queued 300 ms at cut-over).
+  // Expect the slowest request to take at least 55 ms, like a normal payment, and at most 400 ms, like one that also
+  // waited 300 ms during the cut-over.
   ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [55, 400]]),
   // Replication lag grows to 10 s during the 10 s partition, and is back to one batch interval after the heal.
   ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
   ...about('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),
   ...about('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
-  // The cut-over is aborted, so latency stays local: 2 to 4 ms of network access plus 5 ms of disk.
+  // A partition during the migration aborts the cut-over, so requests stay with the nearby old database. Their median
+  // latency is 2 to 4 ms of network plus 5 ms of disk.
   ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
   // The new hosts are overloaded: they can handle 20 messages/s but get 60 requests/s.
   ...about('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),

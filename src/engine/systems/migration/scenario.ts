@@ -53,7 +53,7 @@ const DUAL_WRITE: FlowTable = {
     'to-new': {
       call: ['new'],
       reply: 'ok',
-      // The backoff is longer than the timeout, so there is no second attempt.
+      // The 60 s wait before a retry is longer than the 1 s timeout, so the call is never retried.
       timeout: SECOND,
       backoff: [60 * SECOND],
       onOk: 'in-both',
@@ -73,7 +73,8 @@ const TO_NEW = { host: 'hyderabad', hosts: NEW };
 /** Each strategy's timeline: the migration, and then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // The old host (Mumbai) refuses all requests during the copy, then sends the new hosts a snapshot.
+    // The old host (Mumbai) refuses all requests while the data is copied; this is modelled as a takeover with a delay
+    // of `COPY`. It then sends the new hosts a snapshot.
     { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
     { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },
@@ -131,8 +132,8 @@ export const migration: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // Only the dual-write strategy uses `old`, `new` and `app`. They are listed first because the map shows each host's
-    // first service.
+    // The services `old`, `new` and `app` are used only by the dual-write strategy. They come first because the map
+    // shows, for each host, the first listed service that runs on it.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
     app: {
@@ -148,7 +149,8 @@ export const migration: Scenario = {
         members: OLD,
         shipEvery: Object.fromEntries(NEW.map((id) => [id, ms(500)])),
         ...ELECTIONS,
-        // How long a request may wait for a leader: long enough to outlast the cut-over.
+        // How long a request may wait for a Raft leader. It is long enough to cover the migration's cut-over, when
+        // leadership moves to the new hosts.
         gather: ms(300),
       },
     },

@@ -17,7 +17,8 @@ export const READINGS = {
   'unanswered-on-detour': {
     measure: 'unanswered',
     from: hour(2.5) + ms(1000),
-    // Stop counting 600 ms before the second cut, because later requests may still be open when it happens.
+    // Count only requests made up to 600 ms before the second link is cut. Later ones may still be in progress at that
+    // cut, and fail because of it.
     to: hour(4) - ms(600),
     unit: 'count',
   },
@@ -38,26 +39,32 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // Payments stay in CP mode, so the client at cut-off Andheri is refused for 75 of the run's 178 s.
+    // The payment service stays in CP mode, so it refuses the client at the cut-off Andheri site for 75 of the run's
+    // 178 s. That leaves an availability of about 58%.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];
 }
 
 export const CLAIMS = [
-  // Only one link is cut, so traffic is rerouted through Vashi.
+  // In this interval only one link is cut and traffic is rerouted through the Vashi site, so no request goes
+  // unanswered.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
-  // The cut-off site is refused for 25 of the run's 178 s, then accepts about 100 writes in AP mode, which are lost.
+  // The cut-off site's requests are refused for 25 s of the 178 s run, so its availability is about 0.86. After the
+  // switch to AP mode it accepts about 100 writes, which are later lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
   under('story')('story-violations', 'violations', [150, 250]),
-  // Without a mode switch, the cut-off site (Andheri) is refused for 75 of the run's 178 s.
+  // If the operator never switches mode, clients at the cut-off site (Andheri) are refused for 75 s of the 178 s run,
+  // so their availability is about 58%.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // With this strategy, the cut-off site (Andheri) is refused for only 10 of the run's 178 s.
+  // The `stay` strategy delays the switch back to CP, so the cut-off site (Andheri) is refused for only 10 of the run's
+  // 178 s. Its availability is therefore 0.92 to 0.95.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // This strategy's max-register is not checked for linearizability, so violations are not asserted.
+  // The `forward` strategy resolves conflicts by keeping the greatest value. Such a key is not checked for
+  // linearizability, so its violations are not counted here.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

@@ -52,7 +52,10 @@ const person = (
   },
 });
 
-/** Each order is used from three sites: its customer's, its kitchen's and its rider's. */
+/**
+ * The orders used at the site with index `place`. Each order is used at three sites, those of its customer, its kitchen
+ * and its delivery rider.
+ */
 const ordersAt = (place: number): string[] =>
   ORDERS.filter((_, order) => (order + PLACES.length - place) % PLACES.length < 3);
 
@@ -93,7 +96,10 @@ const decisions = (off: boolean): Setting[] => [
   { path: 'timeline.to-cp.off', value: off },
 ];
 
-/** Clients write the current time as an ever-increasing order status; four fixed statuses would run out too soon. */
+/**
+ * Settings that make each client write the current time as its order status, so that the status keeps increasing. With
+ * only four fixed statuses, the clients would soon have nothing new to write.
+ */
 const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
   { path: `clients.${id}.workload.blind`, value: true },
   { path: `clients.${id}.workload.writesTime`, value: true },

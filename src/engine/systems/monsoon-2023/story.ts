@@ -16,7 +16,10 @@ export const STORY_READINGS: Readings = {
 const START = 3;
 const NIGHT = { from: hour(START), view: { service: 'orders', key: 'order-1' }, host: 'andheri' };
 
-/** `time` is in hours on the story's clock. */
+/**
+ * Builds a demo step that happens at `time`, which is the hour of the night in the fictional monsoon scenario (3 is 3
+ * a.m.), not a simulated time.
+ */
 const at = (time: number, action: Action | null, say?: string): TryStep => ({
   after: Math.round(hour(time - START)),
   ...(action && { action }),
@@ -28,7 +31,10 @@ const takeBack = (...ids: string[]): Action => ({
   settings: ids.map((id) => ({ path: `timeline.${id}.off`, value: true })),
 });
 
-/** Each scripted demo runs until 12:30 on the story's clock, an hour after the links are repaired. */
+/**
+ * Builds a scripted demo of the monsoon scenario. Each demo runs until 12:30 in the scenario's fictional time, which is
+ * an hour after the links are repaired.
+ */
 const night = (id: string, first: Action[], captions: readonly [number, string][]) => ({
   id,
   ...NIGHT,

@@ -58,7 +58,8 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // Should be 0: the rupees acknowledged but not debited must equal the sum of per-payment mismatches.
+  // The rupees of acknowledged payments, minus the rupees actually debited (`covered`), minus the discrepancies that
+  // reconciliation found. It is 0 if reconciliation explains every rupee.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -73,10 +74,11 @@ const escrow = on({ variant: 'wallet', strategy: 'shared-out' });
 const majority = on({ variant: 'wallet', strategy: 'majority' });
 
 export const CLAIMS = [
-  // Few payments fail: only those that exceed a city's Rs 300 per-wallet limit during the partition.
+  // At least 98% of payments succeed. During the partition each city may spend Rs 300 from a wallet, and only payments
+  // over that limit fail.
   merged('merge-answered', 'wallet-availability', [0.98, 1]),
   merged('merge-failed', 'failed-below-limit', 0),
-  // The client's own city replies: 1 to 2 ms each way.
+  // A payment is answered by the replica in the client's own city, 1 to 2 ms away, so nearly all finish within 5 ms.
   merged('merge-quick', 'within-5-ms', [0.99, 1]),
   lastWriteWins('lww-answered', 'wallet-availability', 1),
   lastWriteWins('lww-quick', 'within-5-ms', [0.99, 1]),
@@ -92,32 +94,38 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Few wallets are overdrawn: only 20 are used on both sides, and spending (Rs 360 on average) is below the balance
-  // (Rs 380).
+  // Few wallets are expected to be overdrawn. Only 20 are used on both sides of the partition, and the average spent
+  // from one (Rs 360) is less than its balance (Rs 380).
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // Only two cities pay from each wallet, so an overdraft cannot exceed one city's limit.
+  // Each wallet is used from only two cities, and each city may spend at most Rs 300 during the partition. So no wallet
+  // is overdrawn by more than Rs 300.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
-  // Last-write-wins discards one side's payments in the partition: roughly 20 shared wallets x 3 payments x Rs 60.
+  // Last-write-wins discards the payments that one side made during the partition. That is about 20 shared wallets with
+  // 3 payments of Rs 60 each, or Rs 3,600.
   lastWriteWins('lww-rupees', 'crowd-lost-rupees', [2500, 4800]),
   lastWriteWins('lww-forgotten', 'crowd-lost-payments', [45, 75]),
   escrow('share-below-zero', 'overdrafts', 0),
-  // Many payments are refused in the partition: each city may spend only a fifth of a wallet's Rs 380, usually enough
-  // for one Rs 60 payment.
+  // Many payments are refused during the partition. Under escrow, each city may spend only its fifth of a wallet's Rs
+  // 380, and those Rs 76 usually cover just one payment of about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // Most refusals are due to an exhausted share, not an insufficient balance.
+  // With escrow, each city may spend only its own share of a wallet. Most refused payments fail because that share has
+  // run out, even though the wallet has enough money.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
-  // Offline sales: 10 terminals x 3 sales, half of them small enough to approve offline.
+  // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half of those are small enough to be
+  // approved offline.
   merged('cards-offline', 'offline-sales', [5, 25]),
   merged('cards-above-floor', 'offline-above-floor', 0),
   merged('cards-need-line', 'sales-refused-at-limit', 1),
-  // The terminal approves a Rs 300 sale with only Rs 100 left, as it is below the offline (floor) limit.
+  // The offline card terminal approves a Rs 300 sale although the account has only Rs 100 left, because the amount is
+  // below its limit for offline sales.
   merged('cards-family-paid', 'family-card-paid', 2),
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),
   merged('neft-paid-in-cut', 'orders-posted', 0, { at: CUT.to }),
-  // Bank transfers are posted by the first batch after the heal, which runs at 60 s.
+  // Bank transfers are settled in periodic batches. The first batch after the partition heals runs at 60 s, so by 62 s
+  // every transfer has been posted.
   merged('neft-paid-after', 'orders-posted', 1, { at: ms(62_000) }),
   // Replicas converge within 1 s, because hinted handoff starts as soon as a replica is reachable again.
   merged('all-agree', 'convergence', [0, 1000]),

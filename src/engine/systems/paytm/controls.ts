@@ -5,7 +5,10 @@ import { ACCOUNT, CARD, WALLET } from './scenario.ts';
 
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
-/** `service` holds the accounts; `asked` is the service that clients send payments to. */
+/**
+ * Builds the metrics that compare the payments approved for clients with the amounts actually debited. `service` is the
+ * service that holds the accounts, and `asked` is the one that clients send payments to.
+ */
 function reconciliationOf(service: string, asked: string): Readings {
   const payments = { service: asked, operation: 'write' } as const;
   return {

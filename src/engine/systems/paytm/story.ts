@@ -39,11 +39,17 @@ export const STORY_READINGS: Readings = {
 
 const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
-/** A demo step that fixes playback at real time. Automatic speed would slow down at every retried request. */
+/**
+ * A demo step that sets playback to real-time speed. The automatic speed control would slow playback down at every
+ * retried request.
+ */
 const realTime = step(0, { kind: 'speed', factor: 1 });
 const repair = { kind: 'repair' } as const;
 
-/** The wallet demos start at 2 s, when every service has a leader and no other client will pay for a while. */
+/**
+ * Shared settings of the wallet demos. They start at 2 s, because by then every service has a leader, and no background
+ * client is about to pay.
+ */
 const WALLETS = { from: ms(2000), view: { service: 'wallet', key: WALLET }, host: 'delhi' };
 
 const FAMILY: readonly Ending[] = [
@@ -138,7 +144,7 @@ export const STORY: SystemStory = {
         step(0, { kind: 'speed', factor: 4 }),
         cut,
         step((CUT.to - CUT.from) / 1000, repair, 'try.crowd.1'),
-        // Wait for the batch at 60 s, which settles the last bank transfers.
+        // Keep playing until the batch of bank transfers at 60 s has run, which settles the last of them.
         step(36_000),
       ],
       endings: WALLET_ENDINGS,

@@ -10,9 +10,15 @@ const inCut = { ...reads, from: 'partition', to: 'heal' } as const;
 const north = { ...inCut, site: NORTH };
 const south = { ...inCut, site: ['churchgate', 'mumbai-central', 'dadar'] };
 const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
-/** Northern requests, skipping the partition's first 500 ms to allow for failure detection or an election. */
+/**
+ * Selects the reads made at the northern stations during the partition. Its first 500 ms are left out, to allow time
+ * for failure detection or an election.
+ */
 const noticed = { ...north, from: CUT.from + ms(500) };
-/** Selects requests only from 1 s into the partition on, because a leader election may be needed first. */
+/**
+ * Selects the reads sent from Dadar and the northern sites during the partition. It skips the first second, in which a
+ * new leader may have to be elected.
+ */
 const led = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;
@@ -63,7 +69,8 @@ export const CLAIMS = [
   // If the leader was in the north, the south elects a new one within a second.
   cutCp('cut-cp-south-answered', 'south-availability', [0.88, 1]),
   cutAp('cut-ap-north-answered', 'north-availability', 1),
-  // Reads are stale from the first announcement after the cut, which comes 0 to 6 s into the partition.
+  // Northern reads become stale once they miss a train announcement. The first missed one is written 0 to 6 s into the
+  // partition, so the count of stale reads varies widely.
   cutAp('cut-ap-north-behind', 'north-stale-reads', [38, 70]),
   cutAp('cut-ap-north-oldest', 'north-staleness', [0, 20_000]),
   // Replicas refuse reads once their data may be 10 s old, so they answer for half of the 20 s partition.
@@ -73,7 +80,8 @@ export const CLAIMS = [
   cutAp('platform-ap-taken', 'platform-ok', 2),
   cutAp('platform-ap-six', 'boards-with-6', 5, AFTER_HEAL),
   cutAp('platform-ap-lost', 'platform-4-lost', 1),
-  // One platform write fails, because its client (the station master) is on the minority side.
+  // One write that changes a train's platform number fails, because the client that sends it (the station master) is on
+  // the minority side of the partition.
   cutCp('platform-cp-refused', 'platform-failed', 1),
   cutCp('platform-cp-four', 'boards-with-4', 5, AFTER_HEAL),
   // The majority side (three of five replicas) keeps answering, after an election if needed.

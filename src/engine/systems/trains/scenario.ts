@@ -1,6 +1,6 @@
 /**
- * Five station display boards in Mumbai, one replica each, linked in a chain so that any cut is a partition. Links take
- * 8 ms, so the 32 ms end to end is within the 15 to 40 ms assumed across Mumbai.
+ * A scenario with five railway display boards in Mumbai, each with one replica. They are linked in a chain, so that any
+ * cut is a partition. A link takes 8 ms, and the 32 ms from end to end is within the 15 to 40 ms assumed across Mumbai.
  */
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';
@@ -27,7 +27,7 @@ const at = (station: string, id: string, more: Partial<ClientSettings>): ClientS
   ...more,
 });
 
-/** The user-driven client that announces trains. A separate client, the control room, does so automatically. */
+/** The client through which the user announces trains by hand. Automatic announcements come from a different client. */
 export const announcer = at('mumbai-central', 'announcer', { key: 'expected' });
 
 const PASSENGERS = 4;

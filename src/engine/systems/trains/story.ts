@@ -27,7 +27,10 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/** Delay in ms after the cut, long enough for the other side of the partition to have announced a new arrival time. */
+/**
+ * The time in ms after the partition begins at which the demo continues. By then the other side of the partition has
+ * announced a new arrival time for the train.
+ */
 const LATER = 7000;
 /** Delay in ms after the cut, long enough for the two northern replicas to have detected the partition. */
 const NOTICED = 300;
@@ -57,7 +60,8 @@ export const STORY: SystemStory = {
         step(0, { kind: 'strategy', name: 'say-how-old' }),
         cut(NORTH),
         step(LATER, kabirReads, 'try.say-how-old.1'),
-        // Ten seconds after the cut both sides refuse reads, since either may have missed a write on the other.
+        // By now the partition has outlasted the 10 s staleness bound, so both sides refuse reads: each may have missed
+        // a write made on the other side.
         step(11_500, kabirReads, 'try.say-how-old.2'),
       ],
       endings: [{ say: 'end.bounded' }],

@@ -8,7 +8,10 @@ const payments = { operation: 'write' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
 export const OTHER_BANKS = [addressOf('*', 'mumbai'), addressOf('*', 'delhi')];
-/** Payments between the unaffected banks, from when the first payment times out until 10 s after the heal. */
+/**
+ * Selects the payments between the two banks that the partition does not affect. The time range runs from the first
+ * timeout of any payment until 10 s after the partition heals.
+ */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to: ms(110_000) };
 
 export const READINGS = {
@@ -45,22 +48,25 @@ const IN_THE_CUT = { at: ms(90_000) };
 export const CLAIMS = [
   whole('whole-answered', 'payment-availability', [0.99, 1], ALL_FINISHED),
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
-  // Expected latency: three commits of 24 to 28 ms, two bank calls, and nine messages at 5 ms each.
+  // The median payment is expected to take the sum of three commits (24 to 28 ms each), two calls to banks, and nine
+  // messages (5 ms each).
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // Expected timeouts: 8 payments/s x 19 s. Payments in the 30 s partition's last 11 s succeed on a retry.
+  // The partition lasts 30 s, but payments in its last 11 s succeed on a retry. So about 8 payments/s x 19 s = 152 are
+  // expected to time out.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // About half of the timed-out payments complete later: those where the cut-off bank is the payee's.
+  // About half of the payments that time out still complete later, namely those in which the unreachable bank is the
+  // payee's and not the payer's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // The last payment resolves about 20 s after the heal: a retry just before the heal fails, and the backoff is then 20
-  // s.
+  // The last payment resolves about 20 s after the partition heals. Its retry fails just before the heal, and the next
+  // retry comes after a backoff of 20 s.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
-  // No money is created even during the partition, because money debited but not yet credited counts as in
-  // transit.
+  // No money is created, even when measured during the partition: an amount that is debited but not yet credited is
+  // counted as in transit, so the total stays the same.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),
   cut('rule-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
-  // With backoff, clients make about four status checks per pending payment, which adds only an eighth to the
-  // load.
+  // With growing pauses between polls, a client polls about four times per pending payment. That adds only an eighth to
+  // the load, so uninvolved clients keep at least 97% availability.
   cutUnder('growing')('growing-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
   // Over 100 clients with pending payments poll twice a second, which overloads the payment switch.
   cutUnder('storm')('storm-others', 'bystander-availability', [0, 0.7], BYSTANDERS_FINISHED),
@@ -70,20 +76,24 @@ export const CLAIMS = [
     ...BYSTANDERS_FINISHED,
     mean: [0.7, 1],
   }),
-  // About 48 payments time out (8/s x 6 s) before the circuit breaker opens; few get through after that.
+  // The circuit breaker opens after 6 s. At 8 payments/s, about 48 payments time out before then. Afterwards few
+  // payments are sent to the bank, so few more time out.
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
-  // No client times out: without a yes vote the coordinator aborts after 6 s, whatever the bank replies later.
+  // Under two-phase commit no client times out. If a bank has not voted yes within 6 s, the coordinator aborts the
+  // payment, whatever the bank replies later.
   cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
-  // About one payment is in doubt at the cut: 8 payments/s x the 140 ms a bank awaits the commit decision.
+  // About one payment is left in doubt when the link is cut: 8 payments start per second, and in each a bank waits 140
+  // ms for the commit decision (8 × 0.14 ≈ 1).
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // Money is created: for 30 s, 4 payments/s of Rs 255 are credited to the payee and, as the reply is lost, also
-  // refunded to the payer.
+  // The `hasty` strategy creates money: when the reply to a credit is lost, it refunds the payer although the payee was
+  // paid. Expected amount: 4 payments/s x 30 s x Rs 255, or about Rs 30,000.
   lostUnder('hasty')('hasty-money', 'money-created', [20_000, 42_000], ALL_FINISHED),
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('two-phase')('lost-two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // A bank that handles 5 requests/s gets 8 for 60 s. About 165 fail; half were already debited and are refunded.
+  // A bank that can handle 5 requests/s receives 8 per second for 60 s, so about 165 payments fail. About half of them
+  // were already debited, and must be refunded.
   wholeUnder('slow-bank')('slow-given-back', 'refunded', [50, 115], ALL_FINISHED),
   wholeUnder('slow-bank-limit')('limit-given-back', 'refunded', [0, 3], ALL_FINISHED),
 ];

@@ -8,7 +8,10 @@ import { OTHER_BANKS } from './claims.ts';
 import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
-/** Payments between the unaffected banks, from the payment switch's first timeout on. */
+/**
+ * Selects the payments between banks that the partition does not cut off. They are counted from 6 s into the partition,
+ * when the central payment switch has its first timeout.
+ */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: CUT.from + ms(6000) } as const;
 
 export const STORY_READINGS: Readings = {

@@ -13,9 +13,11 @@ const twoPhase = (variant: string) => onOne({ variant, strategy: 'two-phase' });
 const RELEASED = { at: { reading: 'prepared', equals: 0, every: ms(10) } };
 
 export const CLAIMS = [
-  // A new coordinator releases the locked funds within 3 s, enough for three elections of 0.4 to 0.8 s.
+  // After the two-phase commit coordinator crashes, its successor releases the locked funds within 3 s. That allows for
+  // three elections of 0.4 to 0.8 s each.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),
   twoPhase('alone')('alone-holds', 'since-crash', [20_000, 60_000], RELEASED),
-  // Control case: if the only coordinator never restarts, the metric must report a pending payment.
+  // Checks that the `pending` metric can be non-zero: if the only coordinator crashes and never restarts, one payment
+  // must stay pending.
   onOne({ variant: 'alone-gone' })('alone-pending', 'pending', 1),
 ];

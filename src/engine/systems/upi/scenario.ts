@@ -52,7 +52,10 @@ const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), he
 /** The payment switch's processing time per message. */
 const WORK = ms(5);
 
-/** Each city's nearest switch host, with the access latency range in milliseconds. */
+/**
+ * For each city, the nearest host of the payment switch (the service that routes payments between banks). `min` and
+ * `max` bound the latency from the city's clients to that host, in milliseconds.
+ */
 const DOOR: Readonly<
   Record<BankCity, { readonly host: string; readonly min: number; readonly max: number }>
 > = {
@@ -94,8 +97,8 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 
 /** Schedules on which clients poll the status of a Pending payment. */
 export const CHECKS = {
-  // The official schedule (NPCI circular, April 2025, as reported): at most three checks, the first at 90 s. We assume
-  // 180 and 360 s for the others.
+  // The official schedule (NPCI circular, April 2025, as reported): at most three checks, the first 90 s after the
+  // payment began. We assume 180 and 360 s for the others. `first` counts from the timeout at `DEADLINE`.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
   // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (according to NPCI's

@@ -31,7 +31,8 @@ const balanceOf = (friend: Friend) =>
 
 export const STORY_READINGS: Readings = {
   payments: { measure: 'requests', ...payments, unit: 'count' },
-  // The median: percentile 50.001 picks the upper of two middle values.
+  // The median latency. Using percentile 50.001 instead of 50 selects the higher of the two middle values when their
+  // count is even.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   'meera-balance': balanceOf('meera'),
@@ -61,7 +62,10 @@ const TAP = 500;
 const PENDING = pause(TAP + 17_000);
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };
-/** Starts at 3 s, when every service has elected a leader. */
+/**
+ * Shared settings of the demos that follow one payment. They start at 3 s, by which time every service has elected a
+ * leader.
+ */
 const ONE = { from: ms(3000), view: MEERA, host: 'bank-bengaluru-1' };
 
 export const STORY: SystemStory = {

@@ -40,9 +40,15 @@ const about = (time: number): Range => [
   Math.round(time * 900_000) / 1_000_000,
   Math.round(time * 1_100_000) / 1_000_000,
 ];
-/** Availability of a site that is refused throughout the partition: 39 of the 59 s of traffic lie outside it. */
+/**
+ * The expected availability of a site whose requests fail for the whole partition. Traffic runs for 59 s, of which 39 s
+ * are outside the partition, and 39 / 59 = 0.66.
+ */
 const OUTSIDE_PARTITION: Range = [0.65, 0.67];
-/** Expected number of Delhi's requests during the partition: 33 to 35 % of its 2,950. */
+/**
+ * The expected number of requests that Delhi's clients send during the partition: 33 to 35% of the 2,950 that they send
+ * in the whole run.
+ */
 const THOUSAND: Range = [970, 1035];
 /** Means "at least 800": the upper bound exceeds any run's request count. */
 const AT_LEAST_800: Range = [800, 12_000];
@@ -55,21 +61,23 @@ export const CLAIMS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
-  // At 1 µs per hop, an AP payment takes 4 hops. CP adds 6 to reach the leader and 6 to reach a majority.
+  // With a delay of 1 µs per network hop, an AP payment takes 4 hops (0.004 ms). A CP payment takes 16: it adds 6 to
+  // reach the leader and 6 to reach a majority.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
 
-  // CP's extra latency comes from inter-city distance, so straighter fibre reduces it but faster radio does not.
+  // These rows give how many ms slower CP's median payment is than AP's. The gap comes from the distance between
+  // cities, so straight fibre shrinks it but faster mobile radio does not.
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A leader in a more distant city adds 5 ms (`radio` network) or 3 ms (`straight` fibre) to each of a write's two
-  // round trips.
+  // Moving the leader to a farther city lengthens both round trips of a write: by 5 ms each in the `radio` network, and
+  // by 3 ms each in the `straight` network.
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // Slow client links hide replication lag: a reply plus the next request take 36 ms, but replication only 26 ms,
-  // so no read is stale.
+  // On today's network no read is stale: a write's reply and the client's next request take 36 ms in total, while
+  // replication takes only 26 ms. The faster `radio` client links expose the lag.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),
@@ -88,8 +96,8 @@ export const CLAIMS = [
   cutCp('low-satellites')('low-delhi', 'delhi-availability', [0.99, 1]),
   // Delhi gets no answers: one round trip over the satellite takes 480 ms, and the client deadline is 250 ms.
   cutCp('high-satellite')('high-delhi', 'delhi-in-partition', 0, BEFORE_HEAL),
-  // The south's availability is near 0 or 1 per run. It is 0 if the leader is in Delhi: commits are too slow, but
-  // heartbeats still arrive and prevent an election.
+  // In any one run, the southern cities' availability is near 0 or near 1. It is 0 if the leader is in Delhi: commits
+  // over the satellite are too slow, yet heartbeats still arrive and prevent an election.
   cutCp('high-satellite')('high-south', 'south-in-partition', [0, 1], {
     ...BEFORE_HEAL,
     mean: [0.2, 0.8],

@@ -27,7 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // Copy each strategy's settings: a run can select only one strategy, and the `network` slider does that.
+      // This slider applies a strategy by copying its settings instead of selecting it by name. A run can select only
+      // one strategy, and the `network` slider already selects one.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

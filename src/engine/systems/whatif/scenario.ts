@@ -1,6 +1,6 @@
 /**
- * The `india` topology with latencies from today's down to zero, and Delhi cut off from 10 s to 30 s. Each
- * strategy selects one network technology; the consistency mode is chosen separately. Service time is always zero.
+ * A what-if scenario on the `india` topology, in which Delhi is cut off from 10 s to 30 s. Each strategy picks a
+ * network technology, from today's latencies down to zero. The mode is chosen separately. Service time is zero.
  */
 import type { Micros } from '../../model.ts';
 import { NO_CROWD, cable, ms } from '../../scenario/common.ts';
@@ -13,8 +13,9 @@ const DELHI_OFF = INDIA_CUTS[0]!;
 export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
- * Low-orbit satellite links, 550 km up: light needs 7.5 ms from Mumbai to Delhi, and ground stations are assumed to add
- * the rest. Each is slower than the parallel fibre, so it is used only when that is cut.
+ * Links through satellites 550 km up. Light needs 7.5 ms from Mumbai to Delhi this way; the rest of the 25 to 35 ms is
+ * assumed ground-station delay. They are slower than the parallel fibres, so they carry traffic only when those are
+ * cut.
  */
 const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) => ({
   ...cable(`${id}-satellite`, a, b, ms(25), ms(35)),
@@ -30,7 +31,10 @@ const delay = (fibre: string, min: Micros, max = min): Setting[] =>
 
 /** Assumed access latency of a 4G phone. */
 const PHONE = { kind: 'uniform', min: ms(18), max: ms(22) } as const;
-/** User-driven clients with no workload, sharing one of the background clients' wallets. */
+/**
+ * Two clients that send requests only when the user tells them to. Both use `WALLET`, a wallet that the background
+ * traffic also uses.
+ */
 const PHONES = india.clients.slice(0, 2).map((one) => ({ ...one, key: WALLET, access: PHONE }));
 const access = (min: Micros, max = min): Setting[] =>
   ['crowd', ...PHONES.map(({ id }) => `clients.${id}`)].flatMap((who) =>
@@ -90,8 +94,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Quantum entanglement gives cities a shared coin toss but no messages. These strategies use the toss to pick the
-    // sole Raft voter.
+    // Quantum entanglement would let cities see the same coin toss, but not send messages. These two strategies are the
+    // toss's two outcomes: each makes a different city's host the only Raft voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

@@ -20,14 +20,18 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /** Reads each post half a replication interval (plus network delay) after its write, so half the reads miss it. */
+  /**
+   * A variant in which each post is read half a replication interval (plus the network delay) after it was written.
+   * Half the reads therefore miss the post.
+   */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({
         path: `clients.${who}-*.follows.after`,
         value: ms(after),
       })),
-      // Stop posting at 100 s, so that every post is read before the run ends and the sample is unbiased.
+      // Stop writing posts at 100 s, so that every post is read before the run ends. Posts left unread would bias the
+      // measured share of stale reads.
       postsEndAt(ms(100_000)),
     ],
   },
@@ -40,8 +44,8 @@ const TRAVELLERS = ['near-*', 'middle-*', 'far-*'];
 const ownReads = { client: ['asha', ...TRAVELLERS], operation: 'read' } as const;
 const atHome = { client: ['author-*', 'friends-*'] };
 /**
- * The partition's time span, minus its first 1.5 s (routes not yet withdrawn) and last 1 s (requests may finish after
- * the heal).
+ * The period in which metrics of the partition are measured. It omits the first 1.5 s, before routing has noticed the
+ * cut links, and the last 1 s, whose requests may finish after the heal.
  */
 const inCut = { from: CUT + ms(1500), to: HEAL - ms(1000) };
 
@@ -103,13 +107,14 @@ const half = on('half-batch', 'eventual');
 const mumbaiOff = on('mumbai-off', 'session', HEAL);
 const routesStay = on('routes-stay', 'session');
 
-// Each `half` claim expects about half the reads to miss a new post. Its ranges are for one run and for the mean of all
-// runs.
+// Each `half(…)` entry expects about half of the reads to miss a new post. Its first range applies to a single run, and
+// its second to the mean over all runs.
 export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
   half('far-missing', [0.1, 0.9], [0.42, 0.58]),
-  // A read 1 s after a post misses it 2/3 of the time if replication runs every 3 s, and 19/20 if every 20 s.
+  // A read made 1 s after a post misses that post with probability 2/3 where replication runs every 3 s
+  // (`middle-missing`), and 19/20 where it runs every 20 s (`far-missing`).
   eventual('near-missing', 0),
   eventual('middle-missing', [0.48, 0.86], [0.58, 0.74]),
   eventual('far-missing', [0.84, 1], [0.9, 0.98]),
@@ -118,7 +123,8 @@ export const CLAIMS = [
   session('missing', 0),
   session('went-back', 0),
   session('unanswered', 0),
-  // Worst case is a round trip to the home region: from Guwahati, 33 ms each way to Delhi and 45 ms to Mumbai.
+  // With session guarantees, the slowest read needs a round trip to the home region. From Guwahati that is 2 x 33 ms to
+  // Delhi (`middle-slowest`) or 2 x 45 ms to Mumbai (`far-slowest`).
   session('middle-slowest', [66, 74]),
   session('far-slowest', [90, 98]),
   mumbaiOff('cut-home', [0.99, 1]),
@@ -131,6 +137,7 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  // Replicas converge just over 10 s after the heal at 90 s: the next batch to distant regions leaves at 100 s.
+  // The partition heals at 90 s, but the next replication batch to distant regions is sent only at 100 s. So the
+  // replicas converge just over 10,000 ms after the heal.
   routesStay('agreed', [10_000, 10_200]),
 ];

@@ -1,4 +1,7 @@
-/** Five regions with one host each. Each is the leader for its own users' posts and replicates them in batches. */
+/**
+ * The scenario has five regions with one host each. Each region leads for its own users' posts and replicates them to
+ * the other regions in batches.
+ */
 import { cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, NamedCut, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../scenario/types.ts';
@@ -60,7 +63,8 @@ const logOf = (home: string): ServiceSettings => ({
     reads: 'local',
     session: true,
   },
-  // This policy models DNS servers that withdraw their routes when they can reach no data centre.
+  // This policy models DNS servers that withdraw their routes when they can reach no data centre: a replica refuses
+  // requests once 4 peers have been silent for 1 s.
   policy: {
     off: true,
     every: ms(250),

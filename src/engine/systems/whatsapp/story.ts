@@ -3,7 +3,10 @@ import { step } from '../story.ts';
 import type { Action, SystemStory, Try, TryStep } from '../story.ts';
 import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
 
-/** Demos start just after the 20 s replication batch to distant regions, so that they end before the next batch. */
+/**
+ * Distant regions receive a replication batch every 20 s. Demos start at 21 s, just after one batch, so that they end
+ * before the next.
+ */
 const from = ms(21_000);
 const { key } = ASHA;
 const posts: Action = {

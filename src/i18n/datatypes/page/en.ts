@@ -1,4 +1,4 @@
-/** Overrides of the page's messages for values other than money. */
+/** Alternative wording of the UI text, for keys that hold something other than money. */
 import type { Messages } from '../../en.ts';
 import { inWords, isCutOff } from '../../grammar/en.ts';
 import { count, duration, plural } from '../../format.ts';
@@ -10,7 +10,7 @@ import type { Terms } from './terms.ts';
 
 interface Brief {
   readonly sign: (n: number) => string;
-  /** The label of the write button on a client's phone screen. `which` is the label beside the choice of amounts. */
+  /** The label of the button with which a client writes the amount `n`. `which` labels the selector for that amount. */
   readonly button: (n: number) => string;
   readonly which: string;
   /** The verb phrase that completes the hint "Cut a cable, or let someone …". */
@@ -68,7 +68,8 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const { sum, one, many } = it;
   const adds = name === 'likes' || name === 'count';
   const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, abbreviations included.
+  // Where a button shows an abbreviated amount (`sign`), use that form in its accessible name too, because the
+  // accessible name must contain the visible text.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -11,7 +11,7 @@ interface Brief {
   readonly sign: (n: number) => string;
   readonly button: (n: number) => string;
   readonly which: string;
-  /** The complete clause that follows "Ek cable kaatiye, ya". */
+  /** The end of a Hinglish hint that begins "Ek cable kaatiye, ya" ("Cut a cable, or"). It must be a complete clause. */
   readonly let: string;
 }
 
@@ -71,7 +71,8 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
   const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, abbreviations included.
+  // For minutes and platforms, accessible names use the abbreviated format that is visible on screen (`sign`), because
+  // a button's accessible name must contain its visible text.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -11,7 +11,7 @@ interface Brief {
   readonly sign: (n: number) => string;
   readonly button: (n: number) => string;
   readonly which: string;
-  /** The complete clause that follows "एक केबल काटिए, या". */
+  /** The clause that completes the Hindi prompt "एक केबल काटिए, या" ("Cut a cable, or") by suggesting another action. */
   readonly let: string;
 }
 
@@ -71,7 +71,8 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one } = it;
   const { sign, button, which, let: lets, read = 'देखिए' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, abbreviations included.
+  // For minutes and platforms, accessible names use the abbreviated format that is visible on screen (`sign`), because
+  // a button's accessible name must contain its visible text.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {
@@ -143,7 +144,10 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
+/**
+ * Replacement texts for AP mode with bounded staleness. A replica that is too stale refuses requests, so the mode's
+ * usual name, "Always answer", would be false.
+ */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

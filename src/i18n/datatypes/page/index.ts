@@ -5,7 +5,10 @@ import { withOverrides } from './partly.ts';
 import { termsOf } from './terms.ts';
 import type { TermTemplates } from './terms.ts';
 
-/** Adapts the messages `words` to a kind of value. `darkens` is true if replicas refuse reads once too stale. */
+/**
+ * Adapts the UI messages (`words`) to the kind of value that is stored, such as seats instead of rupees. `darkens` is
+ * true if replicas refuse reads when their data is too stale.
+ */
 export async function wordsAbout(
   words: Messages,
   language: Language,

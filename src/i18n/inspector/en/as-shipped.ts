@@ -13,7 +13,10 @@ export const asShipped = {
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
-  /** Heading of the column whose settings are in effect. */
+  /**
+   * In the table that compares our defaults with the real systems' defaults, the heading of whichever column is
+   * currently in effect.
+   */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** Marks a behaviour of the real system that no setting can reproduce. */

@@ -46,7 +46,10 @@ export const en = {
     failedCheck: 'nothing was shown',
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
-    /** Why a request was declined. `left` may exceed `asked` if each replica can sell only its own share of a stock. */
+    /**
+     * The reason shown for a declined request: `left` is the remaining balance or stock. It can exceed `asked` if the
+     * stock is split among replicas and each may sell only its own share.
+     */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     undone: 'Undone',
     wasConfirmed: 'had been confirmed',

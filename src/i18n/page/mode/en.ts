@@ -8,7 +8,7 @@ const partition = (cut: string): string => `Network partition: ${isCutOff(cut)}`
 export const en = {
   free: {
     joined: 'Every replica can reach every other.',
-    /** Prompt appended to the caption if the user may intervene. */
+    /** A prompt that is appended to the caption whenever the user is allowed to intervene in the run. */
     act: 'Cut a cable, or let someone pay.',
     cutOne: 'Drag across cables to partition the network.',
     lag: 'No partition, yet new violations: replication lags, so a replica answers from an old value.',
@@ -20,7 +20,7 @@ export const en = {
       many: boolean;
       works: number;
       of: number;
-      /** True if only some replicas are voters, in which case only those are counted. */
+      /** True if only some of the replicas can vote. `works` and `of` then count only the voting replicas. */
       voting: boolean;
       tooFew: boolean;
     }) =>
@@ -28,7 +28,10 @@ export const en = {
     notAllHear: 'No cable is cut, but not every replica hears every other.',
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,
-    /** Shown when sites without a replica are cut off, while the replicas can still reach each other. */
+    /**
+     * The message for a partition that cuts off only sites with no replica, so that all replicas can still reach each
+     * other.
+     */
     stranded: (p: { names: string; many: boolean }) =>
       `${isCutOff(p.names)} Whoever is there reaches no replica.`,
     cpOneSide: (p: { cut: string; without: string }) =>

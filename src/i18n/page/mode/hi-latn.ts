@@ -3,7 +3,7 @@ import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi-latn.ts';
 import type { ModeMessages } from './en.ts';
 
-/** Fallback subject when no partition side has a name. */
+/** Used in place of the name of the cut-off area when no side of the partition has a name. */
 const NETWORK = 'Network';
 const apart = (cut: string): string => (cut === NETWORK ? 'Network kat gaya hai.' : isApart(cut));
 

@@ -151,7 +151,7 @@ export const en = {
       down: 'down',
     },
     ofCopies: (p: { copies: number; of: number }) => `${p.copies} of ${p.of} replicas`,
-    /** Used when only some replicas are voters. */
+    /** Shown instead of "n of m replicas" when only some of the replicas are Raft voters. */
     ofVotes: (p: { have: number; of: number }) => `${p.have} of ${p.of} votes`,
     gathered: (p: { have: number; of: number }) => `${p.have} of ${p.of}`,
     statements: {
@@ -193,7 +193,10 @@ export const en = {
     silent: (p: { n: number }) => `${p.n} ${p.n === 1 ? 'replica' : 'replicas'} silent`,
     differ: 'differ',
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
-    /** Shown on the map instead of a train display board's value when its replica refuses reads. */
+    /**
+     * In the case study of train departure boards, the map shows this in place of a board's value when its replica
+     * refuses reads.
+     */
     wait: 'Wait',
     noCopy: 'no replica',
     city: (p: { place: string; copies: number; tellings: string }) =>

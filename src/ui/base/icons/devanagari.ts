@@ -13,8 +13,8 @@ const OUTLINES: Readonly<Record<keyof typeof DRAWN, string>> = {
 };
 
 /**
- * The SVG definitions that `<DrawnText>` references. Zero-sized rather than hidden, since they must be displayed
- * to be used.
+ * The SVG paths of the Devanagari words that `<DrawnText>` refers to. The `<svg>` has zero size instead of being
+ * hidden, because its paths must be displayed for the references to work.
  */
 export const outlines = (): string =>
   `<svg class="outlines" width="0" height="0" aria-hidden="true">${Object.entries(DRAWN)

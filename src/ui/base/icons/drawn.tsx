@@ -13,7 +13,10 @@ const ABOVE = 450;
 const BELOW = 200;
 const KNOWN = new RegExp(`(${Object.keys(DRAWN).join('|')})`);
 
-/** Draws known words as outlines, keeping the plain text for screen readers. */
+/**
+ * Renders `text`, replacing the few Hindi words in `DRAWN` with SVG outlines so that they show without a Hindi font.
+ * Screen readers still get the plain text.
+ */
 export function DrawnText({ text }: { readonly text: string }) {
   return text.split(KNOWN).map((part, i) => {
     return part in DRAWN ? <DrawnWord key={i} word={part as keyof typeof DRAWN} /> : part;

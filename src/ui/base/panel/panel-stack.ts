@@ -14,8 +14,8 @@ export interface PanelStack {
 export const EMPTY_PANEL_STACK: PanelStack = { before: [], left: null };
 
 /**
- * Returns the stack after going from `open` to `next`: pops back to `next` if present, else pushes. A full-page panel
- * empties it.
+ * Updates the stack of previously open panels when the user leaves `open` for `next`. If `next` is on the stack, pops
+ * back to it; otherwise pushes `open`. Opening a full-page panel empties the stack.
  */
 export function nextPanelStack(
   stack: PanelStack,

@@ -28,7 +28,8 @@ export function Panel(props: {
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // A compared run's panel is inside `.stage`, which our emulated modal makes inert, so use a native modal.
+  // Panels normally emulate a modal by making `.stage` inert. The panel of a side-by-side run is inside `.stage` and
+  // would become inert too, so it uses a native modal dialog instead.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelStackContext);
@@ -37,7 +38,7 @@ export function Panel(props: {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
-    // After Back, focus the row that had opened the panel just left.
+    // If the user came back to this panel from another one (`left`), focus the row that had opened that other panel.
     const rows = left && `[data-panel=${left}], [data-panel=${panelOf(left)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, left]);

@@ -11,7 +11,8 @@ function stepsTo(
   embedded: boolean,
 ): readonly PanelId[] {
   if (panel === 'system') return [panel];
-  // Leave out panels that act as pages, since they already have a browser history entry.
+  // Leave out panels that are pages of their own (`isPage`), because they already have a browser history entry. In an
+  // embedded app they are kept.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }
 

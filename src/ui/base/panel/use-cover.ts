@@ -1,4 +1,7 @@
-/** Emulates `showModal` (inert page, Escape closes) but keeps the header's links usable. */
+/**
+ * A hook for panels that cover the page. Like `dialog.showModal()`, it makes the content underneath inert and closes
+ * the panel on Escape, but the header's links stay usable.
+ */
 import { useEffect } from 'react';
 import { useActions } from '../context.ts';
 

@@ -28,7 +28,10 @@ const loadPresenterView: Load<ComponentType> = async () =>
 const loadHops: Load<ComponentType> = async () =>
   (await import('../caption/hop-caption.tsx')).HopCaption;
 
-/** Lazy-loads the guided intro's prediction questions. Presenter view has its own. */
+/**
+ * Lazy-loads the guided intro's questions that ask the user to predict an outcome. They are not used in presenter view,
+ * which has its own.
+ */
 const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
 
 export function Bar() {
@@ -106,7 +109,8 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // Wide screens already highlight the pay button or mode selector, so they hide the bar's duplicate button.
+  // For these two prompts, a wide screen highlights the real pay button or mode selector. The bar's own button would
+  // duplicate it, so it is shown only on phones.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -140,7 +144,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Ignore repeat clicks except on Next, so that rapid clicks cannot trigger the payment or cut after it.
+            // Ignore the second click of a double click, unless the button says Next. Otherwise a double click on Next
+            // would also trigger the action that replaces it, such as a payment or a link cut.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

@@ -18,7 +18,8 @@ export function TrafficChoice() {
   const room = useScreen((state) => state.room);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Prefer the run's setting to the scenario's value, which updates only after the replay.
+      // Use the number of background clients set on the run, if there is one. The scenario's number catches up with it
+      // only after the run has been replayed.
       scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),
@@ -37,7 +38,8 @@ export function TrafficChoice() {
         onBlur={() => (pointed.current = false)}
         onChange={({ target }) => {
           setTraffic(target.value as TrafficLevel);
-          // Drop the focus, or the presentation remote's keys would keep changing the level.
+          // After a choice made with the pointer, take the focus off the dropdown. Otherwise the keys sent by a
+          // presentation remote would change the traffic level.
           if (pointed.current) target.blur();
         }}
       >

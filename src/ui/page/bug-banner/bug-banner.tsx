@@ -27,7 +27,8 @@ export function BugBanner() {
       const changes = disableBugsChanges(store.getState().run);
       if (changes.length > 0) actions.tune(changes);
     }
-    // This button is about to be removed, so move the keyboard focus to the bar.
+    // The clicked button disappears along with the banner, so move the keyboard focus to the first button of the
+    // control bar.
     document.querySelector<HTMLElement>('.bar button')?.focus({ preventScroll: true });
   };
   return (

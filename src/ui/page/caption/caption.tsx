@@ -24,7 +24,7 @@ export function Caption() {
     }),
   );
   const opening = useApp((state) => state.openingStep !== null);
-  // In free play there is no spare height, so a long caption is set smaller instead of taking a third line.
+  // Outside the guided intro there is no room for a third line of caption, so a long caption gets a smaller font.
   const long = !opening && text.main.length > LONG;
   return (
     <p

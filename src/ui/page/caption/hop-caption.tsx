@@ -11,7 +11,10 @@ import { useActions, useApp, useShell, useMessages } from '../../base/context.ts
 import { useLazy } from '../../base/lazy.ts';
 import { captionText } from '../../text/caption-text.ts';
 
-/** How long a network hop with nothing to report stays on screen before playback advances by itself. */
+/**
+ * When the user steps through messages one at a time, a step with nothing to describe is skipped automatically after
+ * this delay.
+ */
 const SKIP_DELAY_MS = 250;
 
 /** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
@@ -47,7 +50,10 @@ function Hop({ inside }: { readonly inside: InsideMessages }) {
   return null;
 }
 
-/** Shows `sentence` as the caption of a network hop, or advances automatically if it is not new. */
+/**
+ * Used when the guided intro moves one network hop at a time. Shows `sentence` as the caption for the current hop. If
+ * the hop adds no new text, moves on to the next one automatically.
+ */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
   const words = useMessages();
@@ -59,7 +65,10 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /** The last caption shown, and the playhead at which it appeared. Auto-advance stops at that playhead. */
+  /**
+   * Remembers the latest text shown and the playhead at which it appeared. While the playhead is still there, playback
+   * does not advance by itself, so that the user can read the text.
+   */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {
@@ -67,7 +76,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record new text at once, without waiting for its frame, because the user may advance before that arrives.
+    // Record a new sentence or caption immediately, without waiting for the simulation frame that belongs to it. The
+    // user may press Next before that frame arrives.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

@@ -2,7 +2,8 @@ import { useApp } from '../../base/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
 /**
- * The caption for multi-step payments: the selected payment's stage, or which services are reachable. Null if neither.
+ * The caption for a scenario with multi-step payments. It describes the selected payment's stage, or else which
+ * services are reachable. Null if there is nothing to describe.
  */
 export function useFlowCaption(): string | null {
   const speech = useFlowWords();

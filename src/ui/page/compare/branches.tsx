@@ -42,7 +42,8 @@ function NameByInterventions(
   const { run, onScreen, catalogues } = props;
   const context = useCreateTimelineText(catalogues);
   const { interventions } = run;
-  // Describe only the interventions, because the run's mode or strategy is already shown beside this.
+  // Name the branch by its interventions alone, by copying everything else from the run on screen. The branch's mode or
+  // strategy is already displayed next to the name.
   return branchDisplayName(context, onScreen, {
     name: null,
     run: { ...onScreen, interventions },

@@ -43,7 +43,10 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
 
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
-  /** Number of sides in the latest partition. 0 if there was none, or if a side has had no request yet. */
+  /**
+   * The number of groups into which the latest partition split the network. 0 if there was no partition, or if one of
+   * the groups has had no request yet.
+   */
   readonly sides: number;
   readonly available: readonly number[];
   /** The lowest availability among the runs listed in `available`. */
@@ -72,7 +75,10 @@ function judged(metrics: Metrics): Availability[] {
   return (sides.length > 0 ? sides : [all!]).filter(({ closed }) => closed > 0);
 }
 
-/** Picks the best runs. Null until all have finished a request, or if an injected bug would make the ranking unfair. */
+/**
+ * Picks the best of the compared runs. Returns null until every run has completed at least one request. Also returns
+ * null if a run has an injected bug, which would make the ranking unfair.
+ */
 export function winnersOf(
   text: DashboardMessages,
   systems: readonly ComparedSystem[],
@@ -98,7 +104,8 @@ export function winnersOf(
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {
-    // Report 0 until every side has had a request, so that the headline does not say "on both sides" too early.
+    // `sides` is the number of sides of the partition. Keep it at 0 until every side has had a request, so that the
+    // headline does not claim availability "on both sides" too early.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,

@@ -1,4 +1,7 @@
-/** The bar scales shared by all compared runs. A separate context, so that changes do not re-render the maps. */
+/**
+ * A React context with the common scales of the bar charts in the side-by-side view. It is a context of its own, so
+ * that a change of scale does not re-render the maps.
+ */
 import { createContext, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { useEverySystem } from '../../base/systems.ts';

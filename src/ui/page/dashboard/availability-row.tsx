@@ -39,7 +39,8 @@ const NAMES_THAT_FIT = 12;
 const ALL_COLOUR = 'var(--led-side-2)';
 
 /**
- * The partition side that an operation counts towards: its target replica's, or the client's if that side has no hosts.
+ * Returns the side of the partition whose availability an operation counts towards. That is the side of the replica it
+ * was sent to, unless the client is on a side with no hosts: then it is the client's side.
  */
 function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
   const place = scenario.sites[operation.place]?.id ?? '';
@@ -50,7 +51,10 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-/** A partition side's name, or "All clients" if no other side has clients. */
+/**
+ * Returns the label for the clients on one side of a partition: the side's name, or "All clients" if no other side has
+ * any clients.
+ */
 function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
   const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
   return asked.length === 1 && asked[0]!.name === side.name
@@ -137,11 +141,15 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // Figures restart at every cut, even one that causes no partition, so label them "since the cut".
+  // The availability figures reset whenever a link is cut, even if no partition results. After such a reset, their
+  // caption must say "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
-/** The status word under an availability figure. Uses recent requests, as the total is slow to reflect a crash. */
+/**
+ * Chooses the status word shown under an availability percentage. It is based on recent requests, because the overall
+ * percentage is slow to reflect a crash.
+ */
 function statusOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
   const { recent } = share;
   const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);
@@ -152,12 +160,16 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
     };
   const word = messages.grades[grade];
   if (grade !== availabilityGrade(share)) return { grade, word: messages.now({ grade: word }) };
-  // "24 % unavailable" would read as the share that failed, so say what the percentage counts.
+  // The figure is the percentage of requests answered. Followed by the status word alone, "24 % unavailable" would
+  // suggest that 24 % failed, so use "24 % answered, so unavailable" instead.
   const isSomePercent = share.closed >= COUNTS_BELOW && 100 * share.answered >= share.closed;
   return grade === 'bad' && isSomePercent ? { grade, ...messages.fewAnswered } : { grade, word };
 }
 
-/** The name of the service that the dashboard counts, if there are several and no selector shows which. */
+/**
+ * The name of the service whose requests the dashboard counts. Undefined unless it needs saying: the scenario has
+ * several services, and the page has no selector that shows the chosen one.
+ */
 function useCountedService(scenario: Scenario): string | undefined {
   const shell = useShell();
   const { service, isFlow, hasFrontServices } = focusOf(scenario);

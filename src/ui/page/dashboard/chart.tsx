@@ -1,6 +1,6 @@
 /**
- * A chart on the shared time axis. Coordinates are percentages, so it needs no measuring; text is overlaid so as not to
- * stretch.
+ * A dashboard chart on the shared time axis. Its coordinates are percentages, so it stretches to any size without being
+ * measured. Labels are overlaid separately, so that they are not stretched too.
  */
 import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
 import type { ScaleLinear } from 'd3';
@@ -14,12 +14,15 @@ export interface DashboardCurve {
   readonly colour: string;
   /** `other`: dashed, for the run in another mode. `wide`: thicker, to stay visible under another line. */
   readonly style?: 'other' | 'wide';
-  /** Draw as a step function. Filled unless `style` is `other`. */
+  /** If true, the curve is drawn as a step function, and the area under it is filled unless `style` is `other`. */
   readonly steps?: boolean;
   readonly label?: string;
 }
 
-/** Vertical range in percent, inset to leave room for the stroke width. */
+/**
+ * The y positions of the chart's zero line and top line, in percent from the top. They stop short of the edges to leave
+ * room for the width of the stroke.
+ */
 const RANGE = [95, 7];
 
 export const greatest = (...lists: readonly (readonly ChartPoint[])[]): number =>

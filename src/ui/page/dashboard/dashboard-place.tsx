@@ -21,7 +21,8 @@ export function DashboardPlace() {
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],
   );
-  // A failed load is retried after the next intervention.
+  // `attempt` changes with every intervention. If the dashboard's code failed to load, that change makes `useLazy` try
+  // again.
   const attempt = useApp(({ run }) => run.interventions.length);
   const loaded = useLazy(loadDashboardView, reportLoadFailure, attempt);
   return <div className="dashboard-place">{loaded && <loaded.Dashboard says={loaded.says} />}</div>;

@@ -20,7 +20,10 @@ import './dashboard.css';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
-/** The other mode's figures are shown only if its simulation is within this much playback time of the playhead. */
+/**
+ * For comparison, the dashboard shows figures from the same run simulated under another consistency mode. They are
+ * hidden if that simulation is further than this from the playhead, in playback time.
+ */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */
 const LABEL_WIDTH = { tick: 12, partition: 30 };
@@ -38,7 +41,8 @@ function useView(messages: DashboardMessages): DashboardView {
     ]),
   );
   return useMemo(() => {
-    // How far the other mode's simulation is ahead of the displayed run; negative while it catches up.
+    // The dashboard also plots the same run simulated under another consistency mode (`other`). `lead` is how far that
+    // simulation is ahead of the displayed run, in playback time. It is negative if it is behind.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

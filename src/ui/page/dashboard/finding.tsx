@@ -41,7 +41,8 @@ export function DashboardFinding({
     if (merges) return isOrdered ? text.consistency.ordered : text.consistency.merging;
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
-    // The idle hint mentions the traffic control, so omit it in lessons and without background clients.
+    // No request has been answered yet. The hint for this case points to the background traffic control, so omit it in
+    // lessons, in scenarios without background clients, and while a request is in progress.
     if (answers === 0) return isLesson || !scenario.crowd || isWaiting ? '' : text.consistency.idle;
     if (metrics.verdict !== 'ok') return verdict.notKnown;
     return text.consistency[metrics.lostWrites > 0 ? 'lostUnseen' : 'explained']({ answers });

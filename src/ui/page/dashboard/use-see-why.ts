@@ -3,14 +3,18 @@ import type { Metrics } from '../../../worker/shared/metrics.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useScoreboard } from '../../base/scoreboard.ts';
 
-/** Returns a handler that explains the consistency result: opens the overdrafts if any, else the "See why" panel. */
+/**
+ * Returns the click handler that explains the run's consistency result. It opens the list of overdrawn accounts if
+ * there are any, and the "See why" panel otherwise.
+ */
 export function useSeeWhy(metrics: Metrics): () => void {
   const { app, screen } = useShell();
   const scenario = useApp((state) => state.scenario);
   const { rows } = useScoreboard(undefined);
   return () => {
     if (!isOverdrawn(scenario, metrics) || rows.length === 0) return app.actions.openPanel('why');
-    // Clear the selected metric, so that the panel opens on its default view, which lists the overdrafts.
+    // Clear the metric selected in the `cases` panel, so that the panel opens on its default view: the list of
+    // overdrafts.
     screen.setState({ cases: null });
     app.actions.openPanel('cases');
   };

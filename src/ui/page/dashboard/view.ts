@@ -15,7 +15,10 @@ export interface DashboardView {
   readonly other: {
     readonly name: string;
     readonly metrics: Metrics;
-    /** True while the other mode's simulation lags: its lines are valid, but its figures are out of date. */
+    /**
+     * The dashboard also charts the run under another consistency mode. True while that simulation lags behind
+     * playback: its chart lines are valid as far as they go, but its summary figures are out of date.
+     */
     readonly isBehind: boolean;
   } | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */

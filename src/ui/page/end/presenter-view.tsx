@@ -75,7 +75,10 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
   return null;
 }
 
-/** Shows CP's and AP's payment latency without a partition. `aria-hidden`, as the caption says the same. */
+/**
+ * Shows the payment latency under CP and under AP when there is no partition. It is hidden from screen readers, because
+ * the caption has the same text.
+ */
 function Price({ says: text }: { readonly says: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));

@@ -178,7 +178,10 @@ function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
   );
 }
 
-/** Explains why a stale value shown by a client or a replica is not a violation. */
+/**
+ * A note shown when a client or replica displays a stale value but no read has returned one. It explains why this is
+ * not yet a consistency violation.
+ */
 export function StaleNote({ tongue: context }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;

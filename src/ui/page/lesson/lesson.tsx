@@ -65,7 +65,10 @@ export function Column() {
   return lesson && step && <Step {...{ tongue: context, progress, lesson, step }} />;
 }
 
-/** Tells the map whether it may show refusing replicas, which could give away a quiz answer. */
+/**
+ * Tells the map whether the learner has answered the lesson's prediction question. Until then the map must not mark
+ * replicas that refuse requests, as that could give away the answer.
+ */
 function useBetSettled(progress: LessonProgress): void {
   const { screen } = useShell();
   const betSettled = isBetSettled(progress);
@@ -82,7 +85,10 @@ function belowOf({ step, progress: { phase } }: StepProps) {
   return step.exercise.answers ? 'desk' : 'task';
 }
 
-/** The client cards' state in this lesson step: `free` (usable), `watched` (read-only) or `idle` (unused). */
+/**
+ * How the lesson step shows the clients' controls: `free` if the learner may use them, `watched` if they are read-only,
+ * or `idle` if the step does not involve them.
+ */
 function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
   if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))

@@ -10,7 +10,10 @@ import { Tick } from '../../panels/learn/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-/** Names the CAP properties that one execution in the proof exercise violates. */
+/**
+ * Returns text that says which CAP properties (consistency, availability) are violated by one of the executions in the
+ * lesson exercise on the CAP proof.
+ */
 function lostIn({ oneStory, refused }: ProofWorld, { words, says }: StepProps['tongue']): string {
   const messages = says.desk;
   const names = refused.map((id) => personName(words, id));
@@ -27,7 +30,8 @@ export function ReplyExercise({ tongue, progress }: StepProps) {
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
-  // The replies chosen so far. Once both are chosen, the lesson's progress stores them.
+  // The learner's choices so far for the exercise's two replies. Once both are chosen, they are stored in the lesson's
+  // progress instead.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
   const exercise = progress.marks[progress.step]?.desk;
   const judged = exercise?.judged ?? [];

@@ -10,7 +10,10 @@ export interface StepProps extends LessonTextProps {
   readonly step: LessonStep;
 }
 
-/** Focuses a container on mount, so that Tab goes to its controls but Enter still presses the main button. */
+/**
+ * Returns a ref for a container that takes focus when it mounts. Tab then moves to the controls inside it, while Enter
+ * still triggers the lesson's main button because no control has focus.
+ */
 export function useEntry<Part extends HTMLElement>(): RefObject<Part | null> {
   const entry = useRef<Part>(null);
   useEffect(() => entry.current?.focus({ preventScroll: true }), []);

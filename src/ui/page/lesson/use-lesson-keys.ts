@@ -1,4 +1,7 @@
-/** Lesson shortcuts: Enter presses the main button, digits choose an option, and a remote changes step. */
+/**
+ * Keyboard shortcuts during a lesson: Enter presses the main button, a digit chooses an answer, and the buttons of a
+ * presentation remote go to the next or previous step.
+ */
 import { useEffect } from 'react';
 import { stepOf } from '../../../store/lesson/progress.ts';
 import { useShell } from '../../base/context.ts';

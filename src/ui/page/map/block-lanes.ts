@@ -28,7 +28,10 @@ function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
   return path.toReversed();
 }
 
-/** Groups replicas into rows: two share one if they hear from the same hosts and their chains have not forked. */
+/**
+ * Groups the replicas into the rows of the blockchain view. Two replicas share a row if they receive messages from the
+ * same hosts and their chains have not forked.
+ */
 function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
   const sideOf = (host: string): string =>
     JSON.stringify([
@@ -78,7 +81,10 @@ function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
 
 type Network = Pick<RunSummary, 'groups' | 'faults'>;
 
-/** Lays out the block tree. Rows are ordered top to bottom by the mean `rankOf` of their hosts. */
+/**
+ * Lays out the tree of blockchain blocks in rows, one for each group of hosts that follow the same chain. Rows are
+ * sorted from top to bottom by the mean `rankOf` of their hosts.
+ */
 export function blockLanes(
   tree: BlockTree,
   network: Network,

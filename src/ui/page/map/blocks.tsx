@@ -15,7 +15,10 @@ import type { BlockLanes, Lane } from './block-lanes.ts';
 import type { DataTag } from './data-tags.ts';
 import './blocks.css';
 
-/** One badge per replica label: the replica's vote count, its chain height, or "Byzantine". */
+/**
+ * Builds a badge for each replica's label on the map. The badge shows the replica's vote count or its chain height, or
+ * says "Byzantine".
+ */
 export function blockTags(
   says: BlockMessages,
   { blockTree }: RunSummary,
@@ -28,7 +31,8 @@ export function blockTags(
     const replica = here.find(({ isByzantine }) => isByzantine) ?? here[0];
     if (!blockTree || !replica) return [];
     const { host, tally, tip, isByzantine } = replica;
-    // On a small map, badge only Byzantine replicas; the block strip already shows votes and heights.
+    // On a small map, give a badge only to Byzantine replicas. The separate blockchain diagram already shows the votes
+    // and chain heights.
     if (isSmall && !isByzantine) return [];
     const [tone, text] = isByzantine
       ? (['bad', says.byzantine] as const)
@@ -41,14 +45,20 @@ export function blockTags(
 
 /** Minimum number of columns, so that a short chain's blocks are not stretched. */
 const COLUMNS = { wide: 14, short: 8 };
-/** Blocks are labelled with their height only up to this many columns. */
+/**
+ * Each block is labelled with its height only if the blockchain strip has at most this many columns, for each size of
+ * strip.
+ */
 const NUMBERED = { wide: 22, short: 10 };
-/** Width, in columns, of the tally for a block that is being voted on. */
+/** The width, in columns of the blockchain strip, of the vote count shown beside a block that is being voted on. */
 const TALLY_COLUMNS = 4;
 
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
-/** Names a fork's row after its hosts' cities, or after its single host if the city would be ambiguous. */
+/**
+ * The name for one row of the blockchain diagram: the cities of the hosts on that fork. If the row has only one of a
+ * city's several hosts, that host's name is used instead.
+ */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts
@@ -67,7 +77,8 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // Writes lost with this fork: `lostWrites` covers all forks, so cap it at this fork's write count.
+  // Estimate the writes lost when this blockchain fork was discarded. `lostWrites` lists the losses of all forks, so
+  // cap its length at the number of writes in this fork's blocks.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),
@@ -88,7 +99,10 @@ interface Columns {
   readonly isNumbered: boolean;
 }
 
-/** Chooses the block heights to show: the newest, extended back to include the fork point. */
+/**
+ * Chooses the range of block heights to draw: the newest heights, plus as many older ones as are needed to show where
+ * the chain forked.
+ */
 function columnsOf({ trunk, lanes }: BlockLanes, size: keyof typeof COLUMNS): Columns {
   const last = Math.max(0, ...lanes.map(endOf));
   const fork =

@@ -23,7 +23,10 @@ export interface DataTag {
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
 
-/** Spells out the sum of the acknowledged writes, term by term. Null if there is nothing to add up. */
+/**
+ * Writes the displayed value as a sum of its initial value and each host's acknowledged writes, such as "100 + 20 − 5 =
+ * 115". Returns null if there are too few terms to add up.
+ */
 export function sumText(
   { words, scenario }: FlowWords,
   { contributions = {} }: RunSummary,
@@ -73,7 +76,10 @@ function linkTags(
   });
 }
 
-/** True if the map shows multi-step payments or shared labels, leaving a small screen no room for queue boxes. */
+/**
+ * True if the map is too crowded to show request queues on a small screen. That is so if it shows multi-step payments,
+ * or if several replicas share one label.
+ */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -117,7 +123,10 @@ function refusalTags(
   });
 }
 
-/** Badges for each called bank's balance change, and for money that is in flight, missing or surplus. */
+/**
+ * Builds the map labels about money in multi-step payments: the change in balance at each bank that was called, and any
+ * total that is in transit, missing or in surplus.
+ */
 function moneyTags(
   { says, scenario }: FlowWords,
   { flows, leader, faults, serviceSigns = {} }: RunSummary,
@@ -134,7 +143,8 @@ function moneyTags(
   }
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
     if (kept === 'unfinished' || value === null || tags.has(service)) continue;
-    // On a small map, badge only changes in rupees, and none at all while any link has a fault.
+    // A badge shows how much a service's value has changed since the start. To save space, a small map shows these
+    // badges only for money, and hides them all while any link has a fault.
     if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
@@ -152,7 +162,8 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // One badge per host with the sum of the writes it accepted, unless a small map needs the room for queues.
+    // Give each host a badge with the sum of the writes that it accepted. Omit these badges on a small map that needs
+    // the room to show request queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -165,7 +176,8 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // True if an earlier replica has the same overdrawn keys, so that this badge would be a repeat.
+      // True if a replica earlier in the list is below zero on exactly the same keys, so that a badge here would repeat
+      // that replica's badge.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
@@ -173,7 +185,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Badge each replica that lacks writes, except for multi-step payments, where all would get the same badge.
+    // Add a badge to each replica that is missing some writes. Skip this if clients reach the service only through
+    // other services (`isBehindFlows`), since all replicas would get the same badge.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

@@ -24,7 +24,7 @@ export interface DotsInput {
   readonly operations: ReadonlyMap<number, OperationRecord>;
   readonly words: Messages;
   readonly factor: number;
-  /** If true, messages are labelled with their protocol names. */
+  /** If true, each message on the map is labelled with the name of its message type. */
   readonly named?: boolean;
   readonly said?: (flight: FlightFrame) => string | undefined;
 }
@@ -35,7 +35,10 @@ const REPLICA_REQUESTS: ReadonlySet<FlightFrame['kind']> = new Set([
   'paxos-read',
 ]);
 
-/** Converts a frame's messages to map dots. Labels only one message per operation and message class. */
+/**
+ * Converts the messages of an animation frame to dots on the map. Where an operation has several messages of one class,
+ * such as a write sent to every replica, only the first gets a label.
+ */
 export function dotsOf({
   frame,
   scenario,
@@ -57,12 +60,13 @@ export function dotsOf({
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // With `named` set, a replica-to-replica request is labelled by message type, not by the user's operation.
+        // If messages are shown with their protocol names (`named`), do not label a request between replicas with the
+        // client's operation. It gets its protocol name instead.
         const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }
     }
-    // A message that has a plain-language label does not get a protocol name too.
+    // Show the name of the message's type only if the message has no plain-language `label`.
     const name = named && label === null ? MESSAGE_NAMES[flight.kind] : undefined;
     dots.push({
       id: flight.id,

@@ -1,4 +1,7 @@
-/** Draws lines for traffic that message dots cannot show: the last second's requests, and unanswered calls. */
+/**
+ * Draws lines on the map for traffic that the moving message dots cannot show: the requests made in the last second,
+ * and calls between services that are still unanswered.
+ */
 import type { Point } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';

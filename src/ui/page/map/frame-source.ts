@@ -1,4 +1,7 @@
-/** The frame source that the painter polls. Reads the store without subscribing to it. */
+/**
+ * Supplies the simulation frames that the map's canvas painter asks for on every animation frame. It reads the store
+ * without subscribing to it.
+ */
 import type { OperationRecord } from '../../../engine/index.ts';
 import { userOperations } from '../../../store/run/recounts.ts';
 import type { App, FlightFrame } from '../../../store/state/app.ts';
@@ -29,7 +32,8 @@ export function createFrameSource(
     if (!frame) return null;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
     const cutNow = Object.keys(slice.cuts).length;
-    // Clear the lost-message crosses after a backward seek or a repair, when they could be mistaken for cuts.
+    // The map marks each lost message with a cross. Clear the crosses after a seek backwards or after a link is
+    // repaired, because they could then be mistaken for cut links.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;
       repairedAt = frame.time < last ? -1 : frame.time;
@@ -42,7 +46,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Label messages with their type outside the guided intro: when paused, or in slow motion on a map without badges.
+    // Label each message with its type when paused, or in slow motion unless the run has multi-step transactions or
+    // per-host totals to show. Never label them in the guided intro.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

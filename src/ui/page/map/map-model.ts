@@ -83,7 +83,10 @@ export function mapModel(
 /** Maximum value labels for one service on a phone or in presenter view; more would overlap. */
 const MAX_LARGE_SIGNS = 7;
 
-/** If there are too many labels, keeps only those of leaders, user-driven clients' hosts, and crashed or paused hosts. */
+/**
+ * If the map has too many replica labels, keeps only the important ones: those of leaders, of crashed or paused hosts,
+ * and of hosts that a user-controlled client talks to.
+ */
 function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): readonly SignModel[] {
   if (all.length <= MAX_LARGE_SIGNS || all.some((sign) => sign.isOtherService)) return all;
   const asked = scenario.clients
@@ -94,10 +97,16 @@ function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): re
   return all.filter((sign) => (sign.copies ?? [sign]).some(matters));
 }
 
-/** Placeholder that gives a value label a fixed width, whatever text clients write. */
+/**
+ * Dummy text from which the width of a replica's value label is computed, so that the width does not depend on the text
+ * that clients write.
+ */
 const SIGN_ROOM = '0'.repeat(6);
 
-/** Intro steps that hide which replicas refuse requests, since the user has yet to predict that. */
+/**
+ * The steps of the guided intro during which the map does not mark the replicas that refuse requests, because the user
+ * is about to be asked to predict that.
+ */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
 function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
@@ -210,7 +219,8 @@ function signContentOf(
   const isDark = look === null && !isDown;
   const isAged = looks.some((each) => each?.age !== undefined);
   const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
-  // Show a dash if the host should hold the key but has no value, because it is down or the key was deleted.
+  // The text for a host without a value. A dash means that it should hold the key but is down, or the key was deleted.
+  // A host that never stores the key shows "no replica".
   const none = isKeeper ? '—' : words.map.noCopy;
   const held = money === null ? none : amount;
   const value = isDark ? words.map.wait : held;

@@ -42,8 +42,8 @@ export function LegendButton() {
 }
 
 /**
- * Number of keys checked, for the note that the map shows just one. Returns 1, hiding the note, for multi-step payments
- * and sums.
+ * The number of keys that the checker covers, for the note "Map shows 1 of N keys". For multi-step payments and for
+ * values that are sums of writes, returns 1, which hides the note.
  */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);

@@ -35,7 +35,10 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 
 const loadServiceSigns = () => import('./service-signs.ts');
 
-/** True if an adaptive policy needs a chart. Primary and voter changes need none, as the map shows them. */
+/**
+ * True if the map should show a chart of the adaptive policy's rule changes. Rules that only force a takeover or change
+ * the voters do not need one, because the map already shows their effect.
+ */
 const hasPolicyChart = ({ slice, scenario }: State): boolean =>
   slice.policyChanges !== undefined &&
   Object.values(scenario.services).some(({ policy }) =>
@@ -136,7 +139,8 @@ export function LiveMap({ of }: { readonly of?: string }) {
         onView={(next) => screen.setState({ view: next })}
         wholeMap={words.map.wholeMap}
         seaName={words.map.sea}
-        // Presenter view forces the light theme, so toggling it must refresh the colours too.
+        // The map rereads its colours when this string changes. It includes `room` (true in presenter view), because
+        // presenter view forces the light theme.
         theme={`${state.theme} ${room}`}
         reducedMotion={state.reducedMotion}
         canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}

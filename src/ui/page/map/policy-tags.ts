@@ -6,7 +6,10 @@ import type { State } from '../../../store/state/state.ts';
 import { policyReplicas, ruleNamer } from '../../panels/policy/policy-view.ts';
 import type { DataTag } from './data-tags.ts';
 
-/** Formats a policy's input signals. `load` and `late` keep their untranslated names from the scenario file. */
+/**
+ * Formats the measurements that made a policy change its rule. The words "load" and "late" are not translated, because
+ * they are field names in the scenario file.
+ */
 const signalsText = (
   words: Messages,
   { load, late, silent }: NonNullable<PolicyChange['seen']>,

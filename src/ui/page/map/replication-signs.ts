@@ -43,7 +43,10 @@ function briefOf(words: Words, now: ReplicationRole): string {
   return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag) }) : words.noPrimaryBrief;
 }
 
-/** Ranks a city's replicas for its shared label: the primary first, then the running follower that lags most. */
+/**
+ * A city's replicas share one map label, which describes the replica with the highest rank. The primary ranks highest,
+ * then the follower that lags most. A replica that is down ranks lowest.
+ */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;
   return now.role === 'primary' ? Infinity : (now.lag?.time ?? Number.MAX_VALUE);
@@ -55,7 +58,10 @@ const widest = (texts: readonly string[]): string =>
 const spoken = (lines: readonly string[]): string =>
   lines.map((line) => line && `, ${line}`).join('');
 
-/** Maximum number of value labels that show two status lines each; more would hide the map. */
+/**
+ * At most this many replica labels on the map show their full two-line status. If more have a status, all use the brief
+ * form, so that the labels do not hide the map.
+ */
 const MOST_IN_FULL = 4;
 
 export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
@@ -104,7 +110,8 @@ export function withReplication(
   const { lines, room } = short
     ? brief
     : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
-  // The accessible name begins with the visible text, in the same order.
+  // `above` is the label's visible text above the status lines. The status is inserted right after it in the accessible
+  // name, so that screen readers follow the visual order.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {

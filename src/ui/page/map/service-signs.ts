@@ -1,4 +1,7 @@
-/** Adapts a host's map label to its service: unfinished payments, another service's value, or an account's owner. */
+/**
+ * Adapts a host's label on the map to the service that it runs. The label may show the number of unfinished payments,
+ * the value held by another service, or the name of an account's owner.
+ */
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -10,10 +13,16 @@ import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { ownerOf } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 
-/** Placeholder that gives a short value label a fixed width, whatever the count. */
+/**
+ * Dummy text used to size a replica's compact label on the map, so that the label keeps the same width when the number
+ * in it changes.
+ */
 const ROOM = '0'.repeat(7);
 
-/** True if no replica of the displayed transaction service can reach this host. */
+/**
+ * True if the displayed service coordinates multi-step transactions and cut links separate `host` from all of that
+ * service's replicas.
+ */
 function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boolean {
   const { isFlow, settings } = focusOf(scenario);
   const siteOf = (id: string): string => scenario.hosts.find((one) => one.id === id)!.site;
@@ -23,7 +32,10 @@ function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boole
   return isFlow && reached!.length === 1;
 }
 
-/** Adapts one replica's value label to its service. `short` is true if there is no room for a second line. */
+/**
+ * Adjusts the label that shows a replica's value on the map, to suit the kind of service that the replica belongs to.
+ * `short` is true if there is no room for a second line.
+ */
 export function serviceSign(
   speech: FlowWords,
   slice: RunSummary,
@@ -45,7 +57,8 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // Staleness is measured only for registers, so never mark an account of multi-step payments as stale.
+    // Staleness is measured only for plain registers. So never mark a value as stale if clients reach it only through
+    // another service's multi-step payments (`isBehindFlows`).
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -92,17 +105,21 @@ export function serviceChips(
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
-  // Show no partition side labels for a sharded service: they would count only one shard's replicas.
+  // The map normally labels each side of a partition with its number of replicas. Omit these labels for a sharded
+  // service, where they would count the replicas of one shard only.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
-    // Label the partition's sides only if the payment service's own replicas are split.
+    // For a service that coordinates payments, label the partition's sides only if the service has replicas on more
+    // than one side.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // Keep the labels unchanged for a custom transaction (`flow`), which may or may not work offline.
+  // If the scenario defines its own multi-step payment (`flow`), leave the labels of the partition's sides unchanged.
+  // It is unknown whether such a payment works offline.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
-  // Say "offline" rather than "refusing": card terminals still accept payments without this service.
+  // Label a side that has lost this service "offline" rather than "refusing", because card terminals there still accept
+  // payments without it.
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

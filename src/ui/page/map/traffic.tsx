@@ -1,4 +1,7 @@
-/** Draws background clients and queues. Unlike the rest of the map, updates with every run summary. */
+/**
+ * Draws the background clients and the request queues on the map. Unlike the rest of the map, these components
+ * re-render on every state update from the simulation worker.
+ */
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
@@ -63,7 +66,10 @@ function clientsByNode(
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
 const QUEUE_FROM = 2;
 
-/** Queue length per replica label. An emptied queue stays on the map, to avoid flicker, unless its host is down. */
+/**
+ * The queue lengths to show on the map, by host. Once a queue has been shown it stays, even when empty, so that it does
+ * not flicker. A crashed host's queue is hidden.
+ */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
@@ -102,8 +108,8 @@ export function SumNote() {
 }
 
 /**
- * Finds free map positions for badges (`texts`), queues and background clients. `first` is the number of badges placed
- * ahead of the queues.
+ * Finds free spots on the map for text badges, hosts' queues and background clients. The initial `first` badges in
+ * `texts` choose their spots before the queues do, and the others after.
  */
 function usePlaces(
   { layout, taken }: TrafficProps,
@@ -119,7 +125,8 @@ function usePlaces(
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout.unit)]));
-    // Keep badges off the centre of each client's map pin, so that the pin stays clickable.
+    // Add the centre of each client's map pin to the areas that traffic badges must avoid (`plates`), so that the pin
+    // stays clickable.
     plates.push(
       ...layout.people.map(({ pin, foot }) =>
         squareAround(lerpPoint(pin, foot, 0.3), 0.3 * layout.unit),
@@ -127,7 +134,8 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Placement attempts for a badge, best first: clear of everything, over nodes, over a pin's edge, further away.
+      // Try to place the badge under ever looser rules: first clear of everything, then allowed to cover map nodes,
+      // then also the edge of a client's pin, then further from its replica.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [
@@ -170,7 +178,8 @@ export function MapTraffic(props: TrafficProps) {
   const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
   const blocks = useBlocks();
-  // Draw no queue boxes on a small, crowded map; `dataTags` shows long queues as text badges there.
+  // A small, crowded map has no room to draw the replicas' request queues. On such a map, `dataTags` reports long
+  // queues as text labels instead.
   const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
   const levels = policyTags(words, { scenario, slice, mode }, system?.text, signs, isSmall);
   const texts = [
@@ -197,7 +206,8 @@ export function MapTraffic(props: TrafficProps) {
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // A timed-out payment that is no longer pending was resolved by a status check, so show it as answered.
+    // A multi-step payment that timed out stays pending until its client learns the outcome by polling. This one is no
+    // longer pending, so show it as answered.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

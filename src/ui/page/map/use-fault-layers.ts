@@ -26,7 +26,10 @@ const anyFault = ({
 const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): boolean =>
   !playing && slice.phones.some(({ last }) => last?.outcome === null);
 
-/** Lazy-loads the map's fault layers (`hands`, null until loaded). Call `want` to request them or retry. */
+/**
+ * Lazy-loads the code that draws and injects faults on the map. Returns it as `hands` (null until loaded), with a
+ * function `want` that starts or retries the loading.
+ */
 export function useFaultLayers(
   state: Pick<State, 'scenario' | 'slice' | 'panel' | 'openingStep'>,
   replicas: readonly ReplicaFrame[],
@@ -38,7 +41,8 @@ export function useFaultLayers(
   const [reached, setReached] = useState(0);
   const storm = useScreen((all) => all.storm);
   const free = state.openingStep === null;
-  // Read from the store, because `state.slice` is not updated for every reply.
+  // Subscribe to the store directly. The `state.slice` passed to this hook is not refreshed on every reply, so it could
+  // miss that a client has stopped waiting.
   const touchable = useApp(isTouchable);
   const wanted = reached > 0 || storm !== null || touchable || anyFault(state.slice.faults);
   const onMissing = useCallback(

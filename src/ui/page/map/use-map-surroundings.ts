@@ -7,7 +7,10 @@ import { fontScaleOf } from '../../map/use-viewport-size.ts';
 
 export interface MapSurroundings {
   readonly phone: boolean;
-  /** Each client card's vertical centre in map pixels, where the line from its pin ends. Empty unless beside the map. */
+  /**
+   * A line connects each client's marker on the map to that client's panel. `y` is the panel's vertical centre in map
+   * pixels, where the line ends. Empty if the panels are not beside the map.
+   */
   readonly tethers: readonly { readonly client: string; readonly y: number }[];
   readonly reserved: readonly Rect[];
 }
@@ -61,7 +64,8 @@ export function useMapSurroundings(
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(area);
-    // Observe the cards' neighbours too, because cards move when those grow.
+    // Also observe every element of the side column, because when one of them grows, the client cards move without
+    // changing size.
     const watch = (): void => {
       for (const part of stage.querySelectorAll(`.side > *, ${PHONES}, ${OVERLAYS}`))
         observer.observe(part);

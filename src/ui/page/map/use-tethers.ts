@@ -10,8 +10,8 @@ const clientOf = (target: EventTarget | null): string | null =>
     : null;
 
 /**
- * The card-to-pin lines to draw: for hovered, focused or waiting clients, or all in the guided intro or with one
- * client.
+ * Selects the lines to draw from clients' cards to their markers on the map. Normally these are for clients that are
+ * hovered, focused or awaiting a reply. The guided intro and a single client always get them.
  */
 export function useTethers(
   map: RefObject<HTMLElement | null>,

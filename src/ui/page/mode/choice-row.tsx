@@ -137,7 +137,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
   );
   const show = (index: number) =>
     lookAt({ service: views[index]!.service, key: views[index]!.key });
-  // Use a dropdown if there are many views, or if tabs would leave no room for a view's slider.
+  // Each view selects a service and key to display. Offer the views in a dropdown instead of tabs if there are many, or
+  // if any has a slider, for which tabs would leave no room.
   if (views.length > BUTTONS_MAX || views.some(({ sliders }) => sliders)) {
     return (
       <select
@@ -162,8 +163,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // Re-clicking the selected view fires no `change`, but must reapply it: a panel may have switched to
-            // another key.
+            // Clicking the radio button that is already selected fires no `change` event. The view must still be
+            // applied again, because a panel may have changed the displayed key in the meantime.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

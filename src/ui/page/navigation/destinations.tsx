@@ -6,7 +6,10 @@ import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
-/** True if the Mumbai/India switch on the map is usable. On a small screen any open panel covers it. */
+/**
+ * True if the user can reach the map's toggle between the Mumbai and India scenarios. On a small screen, any open panel
+ * covers the toggle.
+ */
 const hasMapSwitch = (state: State): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&

@@ -89,7 +89,8 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Any write merges the conflicting versions, so re-add an existing item, which changes nothing else.
+          // To keep all items, make any write, since a write merges the conflicting versions. Adding an item that is
+          // already in the list does so without changing anything else.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >

@@ -1,4 +1,7 @@
-/** Shows a multi-step payment's (`Flow`) outcome on its client's card. Such a client has no balance. */
+/**
+ * Shows the outcome of a multi-step payment (`Flow`) in the panel of the client that made it. Clients that make such
+ * payments have no balance to show.
+ */
 import { transferFor, transfersOf } from '../../base/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';

@@ -28,7 +28,8 @@ export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }
   const flow = useLazy(looked.isTransfer ? loadFlowPhone : null);
   if (looked.isTransfer)
     return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
-  // A payment terminal cannot read a balance, so it gets no check button.
+  // These clients only start payments, for example at a card terminal, and cannot read a balance. So omit the button
+  // that checks the balance.
   if (looked.isFlow || looked.isBehindFlows)
     return <div className="phone-acts">{!isReadOnly && <Pay {...props} />}</div>;
   return (

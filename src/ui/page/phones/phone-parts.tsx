@@ -85,7 +85,8 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An accessible name must contain the visible text, so where `label` might not, make it the `title`.
+      // A button's accessible name must contain its visible text (`reply`). If `label` might not contain that text, it
+      // is set as the `title` instead of the `aria-label`.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -103,7 +104,10 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
   );
 }
 
-/** The id of the operation that returned the shown balance; empty for the initial balance. */
+/**
+ * Finds the operation whose reply gave the balance shown on a client's phone. Returns its id in a one-element list, or
+ * an empty list if the initial balance is shown.
+ */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
   const reply = slice.operations.findLast(
     (one) =>

@@ -10,7 +10,10 @@ import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
-/** Staleness in µs below which no warning shows. Every reply is slightly stale, so the warning would flicker. */
+/**
+ * A reply is flagged as stale only if it is at least this many µs old. Every reply is slightly stale, so without a
+ * threshold the warning would flicker.
+ */
 const MIN_STALENESS_SHOWN = 1_000_000;
 
 /** The row for a client of a multi-step payment. A narrow screen shows only the `followed` (selected) client. */
@@ -106,8 +109,8 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
 }
 
 /**
- * The client's name, as a dropdown if clients outnumber rows. If `follows`, choosing one also shows its payment's
- * progress.
+ * Shows the client's name. If there are more clients than rows to show them in, it is a dropdown for choosing the
+ * client. With `follows`, choosing a client also shows the progress of its payment.
  */
 export function Owner(props: {
   readonly client: string;

@@ -40,7 +40,8 @@ function FlowPhones() {
   const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // Always show the card of the client whose payment is selected (`followed`), even if a demo selected it.
+  // Only some clients have their controls on screen. If the client whose payment is selected (`followed`) is not among
+  // them, show it in second place.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
   }, [screen, isShown, first, followed]);

@@ -1,6 +1,6 @@
 /**
- * The banner above a shared run, with its title and permitted actions. Also flags a run that uses etcd's and
- * Cassandra's defaults.
+ * The banner shown above a run opened from a shared link, with the run's title and what the recipient may do. It also
+ * says if the run uses the default settings of real etcd and Cassandra.
  */
 import type { ComponentType } from 'react';
 import type { Language } from '../../../i18n/load.ts';

@@ -4,8 +4,8 @@ import { storyTime } from '../../base/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /**
- * True if the scenario has interventions that the user can switch off. Checks its original too, as `scenario` omits
- * disabled ones.
+ * True if the scenario's timeline has events that the user can switch off. The current `scenario` omits events that are
+ * already off, so the unmodified versions of the scenario are checked too.
  */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;
@@ -45,7 +45,10 @@ export function StoryLinks() {
   );
 }
 
-/** Names the latest scripted decision, since some, such as a mode change, are invisible on the map. */
+/**
+ * Shows the most recent operator decision in the scenario's timeline as text. Some decisions, such as a mode change,
+ * would otherwise go unnoticed because the map does not show them.
+ */
 function LatestDecision() {
   const shell = useShell();
   const latest = useApp(({ scenario, playhead }) =>

@@ -24,7 +24,10 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
   'notFetched',
 ]);
 
-/** True if the notice may close automatically. One that offers Undo may, as the bottom bar has Undo too. */
+/**
+ * True if the notice may close by itself. Notices with an action button stay open, except those that offer Undo,
+ * because the bottom bar has an Undo button too.
+ */
 const canAutoDismiss = ({ action, key }: Notice): boolean =>
   (action === undefined || action === 'undo') && !PERSISTENT.has(key);
 

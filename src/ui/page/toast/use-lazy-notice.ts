@@ -18,8 +18,8 @@ type LazyText = string | null | undefined;
 export function useLazyNotice(notice: Notice | null): LazyText {
   const interventionText = useInterventionNotice(notice);
   const ofOpened = useOpened(notice);
-  // The `locked` notice appears only while a shared run's banner is on screen, so these messages are already
-  // loaded.
+  // The `locked` notice says that a shared run is read-only. It appears only while that run's banner is on screen, and
+  // the banner has already loaded these messages.
   const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
   const words = useMessages();
   // In a side-by-side comparison, the `busy` notice lists the runs in which the client is still waiting.

@@ -1,12 +1,15 @@
 /**
- * Applies language and Skip choices made on the prerendered page before the script loaded. Native inputs record them,
- * since the content security policy forbids inline script.
+ * Applies the language choice, or a press of Skip, that the user made on the prerendered page before the script loaded.
+ * Native inputs hold these choices, because the content security policy forbids inline scripts.
  */
 import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';
 import { LANGUAGE_CHOICES } from '../../../i18n/load.ts';
 
-/** Applies the choices already made on the prerendered page in `place`, and any made before it is replaced. */
+/**
+ * Applies the choices (language, skipping the intro) that the user made on the prerendered HTML in `place` before the
+ * app loaded. Keeps listening for more until that HTML is replaced.
+ */
 export function applyEarlyPresses(
   place: HTMLElement,
   actions: Pick<Actions, 'setLanguage' | 'skipOpening'>,

@@ -23,7 +23,10 @@ export function SkipButton() {
   );
 }
 
-/** In presenter view, which has no header, shows the languages and Skip above the guided intro's caption. */
+/**
+ * Shows the language picker and the Skip button above the guided intro's caption. Used only in presenter view, which
+ * lacks the header that normally holds them.
+ */
 export function Top() {
   const opening = useApp((state) => state.openingStep !== null);
   const room = useScreen((state) => state.room);
@@ -36,7 +39,10 @@ export function Top() {
   );
 }
 
-/** Shows the language buttons on the map in the intro's first step, as a small header fits only a menu. */
+/**
+ * On phones, shows the language buttons in a corner of the map during the guided intro's first step, because the narrow
+ * header has room only for a language menu.
+ */
 export function LanguageCorner() {
   const first = useApp((state) => state.openingStep === 'hello');
   if (!first) return null;

@@ -9,7 +9,10 @@ async function load(language: Language) {
   return { ...code, says };
 }
 
-/** Lazy-loads one `part` of the UI that tracks a moving client. Pass a `MapLayout` for the map markers. */
+/**
+ * Lazy-loads and renders one part of the UI for a case study in which a client travels along a route. `part` is the
+ * route's close-up, the clients' screens, or a `MapLayout` on which to draw markers.
+ */
 export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;
   const loaded = useLazy(track ? load : null);

@@ -1,4 +1,7 @@
-/** Live-tracking UI: a moving client's map markers, route close-up and card, and its watcher's card. */
+/**
+ * UI for tracking a moving client, such as a delivery rider: its markers on the map, a close-up of its route, and the
+ * status cards of that client and of the client that watches it.
+ */
 import type { CSSProperties, ReactNode } from 'react';
 import type { TrackSettings } from '../../../engine/internal.ts';
 import { lerpPoint, pathOf } from '../../../render/geometry.ts';
@@ -57,7 +60,10 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
 }
 
-/** The close-up spans the distance travelled in this many seconds. An older reported position is clamped to its edge. */
+/**
+ * The close-up of the route shows the distance that the moving client covers in this many seconds. A reported position
+ * that is further behind is drawn at the close-up's edge.
+ */
 const SECONDS_SHOWN = 60;
 /** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;

@@ -10,11 +10,12 @@ export interface Journey {
   readonly key: string;
   readonly at: number;
   /**
-   * The position last read by the watching client, and the furthest ever read. Null if no read yet or the last failed.
+   * What the watching client sees: `at` is the position that it last read, and `furthest` the furthest that it has ever
+   * read. Null if it has not read yet, or if its last read failed.
    */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;
-  /** Time since the moving client's last write. Null before its first write or if the last one failed. */
+  /** Time since the tracked client last wrote its position. Null before its first write, or if its last write failed. */
   readonly sent: Micros | null;
 }
 

@@ -8,9 +8,15 @@ import type { FlowWords } from '../../text/flow-text.ts';
 
 interface Step {
   readonly id: string;
-  /** 1-based column. A compensating or committing call shares the column of the call that it targets. */
+  /**
+   * The step's column in the diagram, counted from 1. A call that compensates or commits an earlier step is drawn in
+   * that step's column.
+   */
   readonly column: number;
-  /** `undo` compensates a step and `settle` commits one. A step that has either becomes `followed`. */
+  /**
+   * `step` is an ordinary call. `undo` is a call that compensates an earlier one, and `settle` is a call that commits
+   * an earlier one. That earlier call then has the role `followed`.
+   */
   readonly role: 'step' | 'followed' | 'undo' | 'settle';
   /** The call's status icon. Absent if the call has not been made yet. */
   readonly mark?: MarkKind;
@@ -51,7 +57,8 @@ export function trailSteps(
     return {
       mark,
       state,
-      // When all planned steps are shown the boxes are narrow, so omit the amount and the countdown.
+      // With a `plan`, every step of the payment gets a box, so the boxes are narrow. Show only the number of attempts
+      // then, and not the full `details` (amount and countdown).
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

@@ -11,10 +11,16 @@ import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 import { longestFlowIn, planOf, trailSteps } from './steps.ts';
 import './trail.css';
 
-/** From this many steps, a payment's strip also shows future steps and gets its own row on a narrow screen. */
+/**
+ * The number of steps from which a payment counts as long. The progress strip of a long payment also shows the steps
+ * still to come, and gets its own row on a narrow screen.
+ */
 const LONG_FLOW = 3;
 
-/** `overMap` is true on wide screens. On narrow ones this strip takes the place of the second client's row. */
+/**
+ * Shows the steps of a payment as a strip. On wide screens it lies over the map (`overMap`). On narrow screens it
+ * replaces the second client's row.
+ */
 export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const speech = useFlowWords();
   const trail = useTrail();
@@ -26,7 +32,8 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen fits either the payment's calls or the services' load, so show the load if there are no calls.
+  // A narrow screen has room for either a payment's calls between services or the load from background clients. If
+  // there is such load, show the calls only when there are some.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (
@@ -53,7 +60,10 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   );
 }
 
-/** Each step is a column, with the call that compensates or commits it below. The list itself is in time order. */
+/**
+ * Renders a multi-step payment's steps, one per column. The call that compensates or commits a step appears below it in
+ * the same column, although the DOM list is in time order.
+ */
 function Steps(props: {
   readonly speech: FlowWords;
   readonly trail: Trail | undefined;

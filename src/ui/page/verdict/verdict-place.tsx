@@ -9,7 +9,8 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // `wanted` changes with each step of the guided intro, so a failed load is retried at the next step.
+  // `wanted` tells when to lazy-load the verdict component. It holds the current intro step instead of `true`, so that
+  // it changes at each step, which retries a load that failed.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // On a load failure only show a notice; any open panel is unaffected and stays open.

@@ -1,6 +1,6 @@
 /**
- * Table of the cases, such as overdrafts, that a metric counted. Unlisted ones get a summary row, so that the total
- * adds up.
+ * A table of the individual cases, such as overdrafts, that a metric counted. Cases that are not listed individually
+ * share one summary row, so that the rows add up to the metric's total.
  */
 import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../engine/internal.ts';
@@ -11,7 +11,7 @@ import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { LinkButton } from '../../base/buttons.tsx';
 
-/** Number of rows initially shown for each kind of case. */
+/** The number of rows that the table shows until the user expands it. */
 const FEW = 4;
 
 interface Printing {

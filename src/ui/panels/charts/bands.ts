@@ -98,7 +98,7 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
         { ...change('storm', `${at}`, false), at: at + intervention.duration },
       ];
     case 'set':
-      // Changing a waiting room's settings is not a fault, so draw no fault band.
+      // A change to the admission queue (`waitingRoom`) is not a fault, so the chart shades no period for it.
       if (intervention.path.startsWith('waitingRoom.')) return [];
       return [
         change(

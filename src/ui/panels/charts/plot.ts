@@ -2,7 +2,10 @@ import { scaleLinear } from 'd3';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
 
-/** Sizes in pixels. Chart text is 12 to 13 px high. */
+/**
+ * `LEFT` and `FOOT` are the chart's left and bottom margins. These sizes are in pixels and assume text that is 12 to 13
+ * px high.
+ */
 const LEFT = 38;
 const FOOT = 22;
 const ROW_HEIGHT = 18;
@@ -24,7 +27,10 @@ export interface Plot {
   readonly ticks: readonly { readonly x: number; readonly seconds: number }[];
 }
 
-/** `size.label` is the number of characters that must fit to the right of the plot. */
+/**
+ * Computes a chart's geometry. `size.label` is the length, in characters, of the label that must fit to the right of
+ * the plot.
+ */
 export function plotOf(
   columns: Columns,
   size: { readonly width: number; readonly plot: number; readonly label: number },

@@ -5,7 +5,10 @@ import { OperationTable } from '../operations/operations.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import { ExplanationProof, Reasons } from './proof.tsx';
 
-/** `run` holds the simulated operations that were checked; null for an imported history. */
+/**
+ * Shows the operations that prove that a consistency model is violated. `run` holds the checked operations if they come
+ * from a simulation, and is null for an imported history.
+ */
 export function ViolationEvidence({
   rung: result,
   run,

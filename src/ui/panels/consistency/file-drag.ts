@@ -11,7 +11,7 @@ function hideHintOnLeave({ relatedTarget }: DragEvent): void {
 export async function handleFileDrag(app: App, file: File | undefined): Promise<void> {
   if (!file) {
     dataset['dropping'] = '';
-    // Adding the same listener again has no effect.
+    // This runs on every drag event, which is harmless because adding the same listener twice has no effect.
     addEventListener('dragleave', hideHintOnLeave);
     return;
   }

@@ -98,7 +98,10 @@ function aboutText(
   ].join(' ');
 }
 
-/** Shows which consistency models the history satisfies. They are checked after the main result. */
+/**
+ * Shows which consistency models the history satisfies. These are checked after the main verdict, so a progress note is
+ * shown until they are ready.
+ */
 function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { judge, says: text } = useHistoryCheck();
   const { promises, again } = useStore(judge.store);

@@ -1,6 +1,6 @@
 /**
- * Lists each consistency model's result, strongest first. A divider sets off those that are unavailable during a
- * partition.
+ * Lists the result for each consistency model, strongest first. A divider separates the models that no system can
+ * provide while staying available during a partition.
  */
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 import { CONSISTENCY_MODELS, UNDER_CUT } from '../../../engine/index.ts';

@@ -1,4 +1,7 @@
-/** The displayed status of a consistency model. A model that nothing tested is `vacuous`, not `held`. */
+/**
+ * Chooses the status shown for a consistency model. If no operation in the history put the model to the test, the
+ * status is `vacuous` instead of `held`.
+ */
 import type { ExplainedModelResult } from '../../../store/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 
@@ -18,6 +21,7 @@ export function modelStatusText(
   const standing = modelStatusOf(result);
   if (standing === 'broken' || standing === 'vacuous') return standings[standing];
   if (standing === 'unknown') return standings[result.why ?? 'other'];
-  // A model checked against replica state has no reply count to report, so say that the replicas agreed.
+  // The model holds. Normally say for how many replies it was checked. If it was checked against the replicas' state
+  // instead, there is no such count, so say that the replicas agreed.
   return result.basis === 'state' ? standings.agreed : standings.held({ n: result.checked });
 }

@@ -75,7 +75,10 @@ export function DecisionsPanel() {
   );
 }
 
-/** Returns a function that describes what the operator could see just before a decision, metrics included. */
+/**
+ * A decision is a scripted action by the case study's operator. Returns a function that gives the text on what the
+ * operator could see just before a decision, with the metrics of that moment filled in.
+ */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system } = useShell();
   const run = useApp((state) => state.run);

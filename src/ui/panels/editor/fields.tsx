@@ -51,7 +51,8 @@ function useFieldValidation(path: string, within = false) {
       text === null
         ? {}
         : ({ ...(isWrong && { 'aria-invalid': true }), 'aria-describedby': id } as const),
-    // Only `aria-describedby`, for fieldsets, which do not support `aria-invalid`.
+    // Like `aria`, but for a `<fieldset>`. That element does not support `aria-invalid`, so only `aria-describedby` is
+    // set.
     described: text === null ? {} : { 'aria-describedby': id },
     note: text !== null && (
       <span className="edit-wrong" data-odd={isWrong ? undefined : ''} id={id}>

@@ -104,8 +104,8 @@ export function defaultIntervention(
       return service && last ? { kind, at, service, host: last } : null;
     }
     case 'switch': {
-      // Find a service that can switch mode. One whose policy changes the primary or the voters needs Raft, so it
-      // cannot.
+      // Find a service that can switch mode. A service cannot if it depends on Raft, either because its data needs a
+      // log or because its policy forces takeovers or changes the voters.
       const service = Object.entries(draft.services).find(
         ([, one]) =>
           !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),
@@ -137,7 +137,7 @@ function defaultClientIntervention(
   }
   if (kind === 'answer') return { kind, at, client: phone.id };
   if (kind === 'message') {
-    // Target the reply to the client's first request, whenever that is sent.
+    // By default, drop the reply to the client's first request (operation 0), no matter when that request is sent.
     const answer = { class: 'answer' as const, serves: { client: phone.id, operation: 0 } };
     return { kind, at, deed: 'drop', message: answer };
   }

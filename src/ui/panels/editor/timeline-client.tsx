@@ -137,7 +137,10 @@ function RequestFields(props: {
   );
 }
 
-/** Prefixes a type-specific operation's name, because it may clash with a wallet operation such as `add`. */
+/**
+ * The dropdown value for an operation that is specific to a data type. The prefix keeps it distinct from a built-in
+ * operation of the same name, such as `add`.
+ */
 const customOptionValue = (name: string): string => `act:${name}`;
 
 const ownName = ({ ownActs }: EditorMessages, name: string): string =>

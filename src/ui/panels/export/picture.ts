@@ -107,7 +107,8 @@ const nextFrame = (): Promise<void> =>
 async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // Wait two frames, because the first may already have been requested.
+  // Wait two animation frames to be sure that the messages have been painted into `context`: one frame may already have
+  // been requested before `getContext` was replaced.
   await nextFrame();
   await nextFrame();
   Reflect.deleteProperty(canvas, 'getContext');
@@ -140,7 +141,10 @@ interface DrawnMap {
   readonly markup: string;
 }
 
-/** Captures one map as SVG. Strips `font` from message labels, so that they inherit the image's font. */
+/**
+ * Captures one map as SVG. `font` is the font family of the whole exported image, so it is removed from the individual
+ * message labels, which inherit it.
+ */
 async function mapOf(mapElement: HTMLElement, font: string): Promise<DrawnMap> {
   const canvas = mapElement.querySelector<HTMLCanvasElement>('canvas.map-layer');
   const [lower, upper] = mapElement.querySelectorAll<SVGSVGElement>('svg.map-layer');

@@ -6,7 +6,8 @@ import { isPair } from '../../text/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * The state of the path from `from` to `to`. Blocked and held take priority, as they outlast link repairs and restarts.
+ * Whether messages from host `from` reach host `to`, and if not, why. A fault that blocks or holds them is reported in
+ * preference to a cut link or a stopped host, because it persists after a repair or restart.
  */
 export function linkStateBetween(
   { faults, groups }: Network,
@@ -31,8 +32,8 @@ export type HostIsolation =
   | { readonly kind: 'some-deaf'; readonly count: number; readonly of: number };
 
 /**
- * Classifies a host by its blocked directions: `dumb` cannot send, `deaf` cannot receive, `alone` is both, `some-deaf`
- * cannot send to some.
+ * Classifies a host by which of its messages are blocked. `dumb`: it cannot send. `deaf`: it cannot receive. `alone`:
+ * it can do neither. `some-deaf`: only some hosts cannot receive its messages.
  */
 export function hostIsolation(
   { faults }: Network,

@@ -1,7 +1,10 @@
 import { allFrom, allTo, bothWays, isPair } from '../../text/host-pairs.ts';
 import type { DirectedHostPair } from '../../text/host-pairs.ts';
 
-/** Groups directed host pairs for display: all from one host, all to one host, both directions, then single pairs. */
+/**
+ * Groups (sender, receiver) host pairs so that they can be described briefly. In order of preference, a group is:
+ * everything from one host, everything to one host, both directions between two hosts, or a single pair.
+ */
 export function groupHostPairs(
   pairs: readonly DirectedHostPair[],
   hosts: readonly string[],

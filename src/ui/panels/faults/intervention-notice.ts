@@ -3,7 +3,10 @@ import { interventionNoticeText as noticeOfDeed } from '../../text/intervention-
 import { messageText } from '../../text/message-intervention-text.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/** Notice for an intervention whose target message is never sent, as can happen after a mode change. */
+/**
+ * Builds the notice shown when the user's intervention targets a message that is never sent. That can happen when the
+ * intervention is replayed in another mode.
+ */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',
   parameters: { inVain: 1 },

@@ -70,7 +70,10 @@ const RECEIVER_OFFSET = 240;
 
 type Pair = readonly [from: string, to: string];
 
-/** Replaces the many host pairs blocked by a one-way partition with its few links, to keep the map readable. */
+/**
+ * A one-way partition blocks many pairs of hosts. To keep the map readable, this replaces those pairs with one pair for
+ * each of the few links that the partition crosses.
+ */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
   { layout, tongue: context }: MarksProps,
@@ -195,8 +198,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Short descriptions of a replica's faults, except crash and pause. For map labels (`plates`), omits partial blocks,
- * which have icons.
+ * Returns short descriptions of a replica's faults, other than crash and pause. When `where` is 'plates' (badges on the
+ * map), blocks that affect only some peers are left out, because the map shows those as icons.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

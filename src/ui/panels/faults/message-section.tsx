@@ -39,7 +39,8 @@ function Messages({
   const { tongue: context, slice } = breaking;
   const { message: text } = context.says;
   const [all, setAll] = useState(false);
-  // The selected message. Cleared after each action, so that a second press cannot hit the next one.
+  // The id of the selected in-flight message. It is cleared after each action on that message, so that a double click
+  // does not also act on the next message in the list.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
   const flights = inFlightMessages(frame);
   const near = flights.filter(({ weight }) => weight !== 'background');

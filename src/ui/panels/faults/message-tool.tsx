@@ -1,4 +1,7 @@
-/** Makes messages on the map tappable while paused. A tap offers their fault actions. */
+/**
+ * While the run is paused, lets the user tap a message on the map and choose a fault to apply to it, such as dropping
+ * it.
+ */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
 import { distance, holds, squareAround } from '../../../render/geometry.ts';
@@ -34,7 +37,10 @@ interface ToolProps {
   readonly isOneOfSeveral: boolean;
 }
 
-/** Where a message can be tapped: at its position, or beside the client's map pin if that covers it. */
+/**
+ * The position of a message's tap target. It is the message's own position, unless a client's map pin covers that; then
+ * it is the first point further along the route that is clear of the pin.
+ */
 function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
   const { at } = dot;
   if (!('client' in at)) return messagePosition(routes, dot);

@@ -58,7 +58,8 @@ function PairControls({
     pairs.every(([a, b]) => on.some(isPair(a, b)));
   const both = bothWays(from, to);
   const none = both.every(([a, b]) => !on.some(isPair(a, b)));
-  // A host cannot be paired with itself, so choosing the other field's host swaps the two.
+  // Sets the sending or receiving host of the pair. A host cannot be paired with itself, so if the user picks the host
+  // that is already at the other end, the two are swapped.
   const choose = (end: 'from' | 'to', id: string) => {
     const other = end === 'from' ? to : from;
     const otherHost = other === id ? (end === 'from' ? from : to) : other;

@@ -7,7 +7,10 @@ export function Presets(props: {
   readonly means: string;
   readonly presets: readonly Option<number>[];
   readonly now: number;
-  /** `by` is the input's label. The typed number is multiplied by `scale`. */
+  /**
+   * The label of the field in which the user types a custom number. That number is multiplied by `scale` before it is
+   * passed to `onSet`.
+   */
   readonly by: string;
   readonly scale: number;
   readonly min: number;

@@ -114,7 +114,8 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
           grip.current = null;
         }}
         onKeyDown={onKeyDown}
-        // Handle only keyboard and screen-reader clicks (`detail` is 0); a pointer releases by ending its drag.
+        // A mouse or touch user starts the storm (an area of packet loss) by dropping it at the end of a drag. So
+        // handle only clicks from a keyboard or screen reader, for which `detail` is 0.
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">

@@ -21,7 +21,7 @@ export function EventsPanel({ inside }: InternalsPanelProps) {
   const { openPanel } = useActions();
   const { app } = useShell();
   const show = (view: (typeof VIEWS)[number]) => {
-    // Clear the diagram's previous target, so that it opens at the playhead.
+    // Make the space-time diagram forget what it was last focused on, so that it opens at the current playback time.
     if (view === 'space-time') focusDiagramOn(app, null);
     openPanel(view);
   };

@@ -11,7 +11,10 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/** Opens a glossary term's example. `watch` is the hint shown if it is a plain run, not a lesson or case study. */
+/**
+ * Opens the example for a glossary term. If the example is an ordinary run rather than a lesson or case study, `watch`
+ * is shown as a hint on what to look for.
+ */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {

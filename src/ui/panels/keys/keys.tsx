@@ -32,7 +32,8 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Insert the panel shortcuts before the A key's row, but the Keys panel's own before Escape's.
+    // Insert the rows for shortcuts that open panels just before the row for the A key. The shortcut that opens this
+    // Keys panel goes before the row for Escape instead.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

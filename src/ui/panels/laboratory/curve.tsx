@@ -10,7 +10,10 @@ import '../charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
-/** The shared time axis divides by a million (µs to s). Multiplying by this makes its labels read in ms. */
+/**
+ * The shared chart code expects microseconds and divides by a million for its axis labels. This chart's times are in
+ * ms, so they are multiplied by a million to make the labels show them unchanged.
+ */
 const ONE = 1_000_000;
 
 export function FreshnessCurve(props: {

@@ -42,7 +42,10 @@ export function subjectText(
 
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
-/** Decimal places to show: as many as the paper's value `printed` has, or one more for a percentage. */
+/**
+ * The number of decimal places for a measured value, based on `printed`, the value in the paper. Milliseconds get as
+ * many as `printed`. Percentages get one more than the paper's percentage.
+ */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;
   if (unit === 'ms') return printed === null ? 2 : digitsOf(printed);

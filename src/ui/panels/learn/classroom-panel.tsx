@@ -22,7 +22,8 @@ export function ClassroomPanel() {
   const isPresenting = useScreen(({ room }) => room);
   const player = usePlayer();
   const { lesson, talk: running } = useProgress();
-  // The chosen presentation's length in minutes, which identifies it. 0 means the open lesson.
+  // `talk` is the chosen classroom presentation, identified by its length in minutes. 0 means presenting the lesson
+  // that is currently open.
   const [talk, setTalk] = useState<number>(lesson ? running : 20);
   const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
   if (!context) return null;

@@ -9,7 +9,7 @@ const DATABASES = [
   ['PC', 'EL', 'PNUTS'],
 ] as const;
 
-/** Citations are not translated. */
+/** The handout's reading list. Citations stay in English in every language. */
 const READING = [
   'Gilbert & Lynch (2002). Brewer’s conjecture and the feasibility of consistent, available, partition-tolerant web services. ACM SIGACT News 33(2).',
   'Brewer (2012). CAP twelve years later: how the “rules” have changed. IEEE Computer 45(2).',

@@ -13,7 +13,10 @@ import type { LessonTextProps } from './kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/** Each interview question's demo: a lesson step (lesson id and caption key) or a built-in case study. */
+/**
+ * For each interview question, what demonstrates its answer: either a lesson step, given as the lesson's id and the
+ * step's caption key, or a built-in case study.
+ */
 export const INTERVIEW_DEMOS: Readonly<
   Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
 > = {

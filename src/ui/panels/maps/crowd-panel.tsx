@@ -13,7 +13,10 @@ import { Radio } from '../../base/inputs.tsx';
 import { idsOf } from '../meters/ids.ts';
 import './city.css';
 
-/** Options for a host's processing time per message, in µs: none, enough for 200 clients, and overloading. */
+/**
+ * The choices for a host's processing time per message, in µs: 0 is instant, 300 is fast enough to serve 200 clients,
+ * and 1000 is slow enough for them to overload the host.
+ */
 const SERVICE_TIMES = [0, 300, 1000] as const;
 
 export function CrowdPanel() {
@@ -30,7 +33,10 @@ export function CrowdPanel() {
 
 type CrowdText = CityMessages['crowd'];
 
-/** The user's setting at `path`. Read from the run, since the scenario updates only after the replay. */
+/**
+ * Returns the number that the user has set at `path`, if any. It reads the run's settings, because the scenario shows a
+ * new value only after the run has been replayed.
+ */
 function chosen({ settings }: Run, path: string): number | undefined {
   const value = settings.findLast((setting) => setting.path === path)?.value;
   return typeof value === 'number' ? value : undefined;

@@ -39,7 +39,8 @@ function Measures({ meters }: { readonly meters: MeterMessages }) {
       columns,
       bands: bandsOf(scenario, run, time),
       clashes: violations.map((violation) => violation.time),
-      // Drop a selected column that no longer exists because the run was shortened.
+      // `read` is the chart column that the user selected. Clear it if that column no longer exists, because the run is
+      // now shorter.
       read: read !== null && read < columns.begun ? read : null,
       onRead: setRead,
       operations: closedByColumn(columns, operations),

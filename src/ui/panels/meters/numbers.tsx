@@ -166,7 +166,8 @@ export function Lost({ all, meters, slice }: MetricsSectionProps) {
 export function MessagesSection({ meters, slice }: MetricsSectionProps) {
   const { sent, serving, answered } = slice.meters.traffic;
   const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
-  // Operations listed on a click. With several services there is no combined list, so 0 disables the link.
+  // `listed` is the number of operations that a click on the link would list. With several services there is no
+  // combined list, so it is set to 0, which disables the link.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });

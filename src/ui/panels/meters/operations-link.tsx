@@ -10,7 +10,10 @@ export function OperationsLink({
   children,
   otherwise = null,
 }: {
-  /** The number of operations. `ids` is called only on click. */
+  /**
+   * `n` is the number of operations that the link lists. `ids` returns their ids, and is called only when the link is
+   * clicked.
+   */
   readonly n: number;
   readonly ids: () => readonly number[];
   readonly children: ReactNode;

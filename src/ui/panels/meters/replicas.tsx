@@ -17,7 +17,10 @@ function hostsOf(scenario: Scenario): readonly string[] {
   return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
 }
 
-/** Number of replicas in the displayed service, or in all services if the user cannot select one. */
+/**
+ * The number of replicas to show: those of the service being viewed, or those of all services if the scenario offers no
+ * choice of what to view.
+ */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;
 

@@ -15,7 +15,8 @@ import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use
 
 /** Infers how a multi-step payment handles timeouts from the calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
-  // A scenario's custom `flow` for `pay` requests can do anything, so do not classify it.
+  // If the scenario defines its own state machine (`flow`) for `pay` requests, it could handle timeouts in any way, so
+  // return null instead of guessing.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);

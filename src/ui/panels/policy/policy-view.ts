@@ -13,8 +13,8 @@ type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
 
 /**
- * Returns a function that labels a policy rule by its consistency levels, or else its name. Null yields the service's
- * default levels.
+ * Returns a function that gives the label of a policy rule: the consistency levels that it sets, or else its name.
+ * Given null, the function labels the service's default levels.
  */
 export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
   const { service, settings } = focusOf(state.scenario);
@@ -51,7 +51,10 @@ export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: 
     return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
   });
 
-/** Counts the finished requests to `replicas` (all and unanswered), grouped by the second they began, since `from`. */
+/**
+ * For each second since `from`, counts the finished requests that began in that second and were sent to one of
+ * `replicas`, and how many of them went unanswered.
+ */
 export function requestsBySecond(
   { scenario, slice: { operations } }: Shown,
   replicas: readonly number[],

@@ -13,7 +13,10 @@ const BACK: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
 
 /** Text inputs, in which the presentation remote's keys are not intercepted. */
 const TYPES = 'input:not([type=radio], [type=checkbox]), textarea';
-/** Controls that keep the arrow keys when focused by keyboard. Elsewhere, arrows step the presentation. */
+/**
+ * Controls that handle the arrow keys themselves once the user has focused them by keyboard. Anywhere else, the arrow
+ * keys step through the presentation.
+ */
 const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex], [role=button]';
 
 function setBlanked(app: App, blank: boolean): void {
@@ -26,7 +29,8 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { openingStep, lock, language } = store.getState();
   actions.startAgain();
   const { again } = await loadPresenterMessages(language);
-  // Offer Undo only in an unlocked run outside the guided intro, where a restart can discard the user's work.
+  // Offer Undo only where a restart can discard the user's work: outside the guided intro, and in a run that was not
+  // shared as read-only (`lock`).
   const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }

@@ -1,6 +1,6 @@
 /**
- * Presenter view's Next key: steps through the guided intro, then the run's events. After that, one press announces the
- * next demo step and another performs it.
+ * Handles the Next key in presenter view. It steps through the guided intro, then through the run's events. When no
+ * event is left, one press announces the next demo step and a second press performs it.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/fault-status.ts';
@@ -50,9 +50,9 @@ export function nextDemoStep(
 export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
   const now = state.slice.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
-  // The caption compares only CP with AP, so skip the tunable mode.
+  // This latency comparison is only between CP and AP, so there is none while the tunable mode is active.
   if (isTuned(currentMode(state))) return null;
-  // A latency equal to the previous mode's means that the new mode has not been measured yet.
+  // If the latency still equals the one saved under the previous mode (`took`), the new mode has not been measured yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -70,7 +70,8 @@ function showNext(shell: PresenterShell): void {
   const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // A new case study has its own demo steps, so reset the list of steps performed.
+    // `shown` lists the demo steps performed so far. A step of kind `system` opens another case study, which has its
+    // own steps, so the list starts over.
     shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));
@@ -99,7 +100,8 @@ export function goOn(shell: PresenterShell): void {
   }
   // If a scripted demo is playing, skip to its next step and do nothing else.
   if (hurry(shell.app)) return;
-  // Perform a demo step only once its announcement, which is lazy-loaded, is on screen.
+  // Perform the next demo step only if the caption that announces it is already on screen. The caption is lazy-loaded,
+  // so it may appear late.
   if (isAnnounced) {
     showNext(shell);
     return;
@@ -132,7 +134,8 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // After the user's undo or restart (fewer interventions), offer all demo steps again.
+    // If the run has fewer interventions than before, the user undid one or restarted, so offer all demo steps again.
+    // Do not do this while a scripted demo is playing (`isShown`).
     const isShown = screen.getState().showing?.over === false;
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       presenterStore.setState({ shown: [] });

@@ -29,8 +29,8 @@ function isScrollable(target: EventTarget | null): boolean {
 }
 
 /**
- * Enters presenter view on PageDown, so that a remote can start it, except where that key has another use. Returns an
- * unsubscribe function.
+ * Enters presenter view on PageDown, the key that a presentation remote sends. The key is ignored in form fields,
+ * dialogs and scrollable areas. Returns a function that removes the listener.
  */
 export function enterPresenterOnPageDown(shell: PresenterShell): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -45,7 +45,8 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // Autoplay by default if the link starts before the time on screen.
+        // If the shared link is to open at an earlier time than the current one (`'here'`), make it play automatically
+        // by default.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

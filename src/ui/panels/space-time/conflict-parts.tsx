@@ -1,6 +1,6 @@
 /**
- * Rings two conflicting operations and connects them to the text below. The connector avoids the plot, where it would
- * look like a message.
+ * Draws rings around two conflicting operations in the space-time diagram, and a line from them to their explanation
+ * below. The line goes around the plot, because inside it would look like a message.
  */
 import { crossingOf, slantPath } from '../../../render/space-time.ts';
 import { textWidth } from '../../../render/text-width.ts';
@@ -18,7 +18,7 @@ interface ConflictProps {
   readonly clashes: readonly DiagramConflict[];
 }
 
-/** Gap between a bar and its ring, in em. */
+/** In the space-time diagram, the gap in em between a conflicting operation's bar and the outline that highlights it. */
 const RING = 0.35;
 
 const placedIn = (

@@ -19,7 +19,10 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** When the missed write could first have been sent: the earlier of its completion and the violation's cause. */
+  /**
+   * The time at which the diagram shows the missed write failing to arrive. It is when the write completed, or when its
+   * message was dropped or the stale reply was sent, if that is earlier.
+   */
   readonly at: Micros;
 }
 
@@ -53,7 +56,8 @@ function undeliveredOf(
   const { kind, flight = null, replica: to, at = time } = cause;
   const from = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
-  // Draw nothing if the message was merely late (`lag`), or if none was sent and no cut prevented it.
+  // There is no undelivered message to draw if the write's message was only late (`lag`). Nor is there one if no
+  // message was sent, unless a cut link was the reason.
   if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
   if (from === undefined || to === undefined || !write) return null;
   return { flight, from, to, at: Math.min(write.finishedAt, at) };

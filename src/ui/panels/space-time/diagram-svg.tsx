@@ -80,7 +80,10 @@ export function DiagramSvg(
   );
 }
 
-/** An x well left of the plot, where shapes that began earlier start, so that scrolling reveals no gap. */
+/**
+ * An x coordinate half a plot width to the left of the plot. Shapes that began before the visible time range are drawn
+ * from here, so that scrolling reveals no gap.
+ */
 const offscreenLeft = ({ left, right }: TimeScale): number => left - (right - left) / 2;
 
 /** Draws each partition as a hatched band between the rows that it separates. */

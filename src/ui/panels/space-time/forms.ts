@@ -13,7 +13,8 @@ export function operationForms(
   const balance = balanceInReply(record);
   const amount =
     record.op.f !== 'read' ? rupees(amountAsked(record)) : balance === null ? '' : rupees(balance);
-  // Append the amount, unless the operation is pending, when `head` already includes it.
+  // Append the amount to the result text (`head`). A pending operation's text already includes the amount, so it is
+  // left as is.
   const long = record.outcome === null || amount === '' ? head : `${head} ${amount}`;
   return [long, amount, head].filter((form) => form !== '');
 }

@@ -1,6 +1,6 @@
 /**
- * Orders the diagram's lifelines: connected replicas together, so that a partition is a band between lines, and clients
- * outermost.
+ * Orders the lifelines of the space-time diagram. Replicas that can reach each other are adjacent, so that a partition
+ * can be drawn as one band between two lifelines. Clients go on the outer edges.
  */
 import type { Intervention, Micros, Scenario } from '../../../engine/index.ts';
 import { groupsOf, mainService } from '../../../worker/shared/groups.ts';
@@ -78,7 +78,8 @@ export function lifelinesOf(
   const { service, settings } = focusOf(scenario);
   const { hosts } = settings;
   const slots = slotsOf(scenario, service);
-  // Sort replicas by their side in the first partition, breaking ties by later partitions.
+  // Order the replicas' rows so that those on the same side of a partition are adjacent. If the run has several
+  // partitions, the earliest one decides and later ones break ties.
   const replicas = hosts
     .map((host, own) => ({
       host,
@@ -110,7 +111,10 @@ export function lifelinesOf(
   return { lines, partings, absences: absencesOf(hosts, slots, ordered, from, until) };
 }
 
-/** Merges adjacent intervals, which an unrelated cut may have split. */
+/**
+ * Merges intervals that touch. One period of separation between two replicas can arrive in pieces, because a cut
+ * elsewhere in the network starts a new interval.
+ */
 function joined(spans: readonly LifelineSpan[]): LifelineSpan[] {
   const found: LifelineSpan[] = [];
   for (const { from, to } of spans) {

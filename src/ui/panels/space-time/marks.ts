@@ -123,7 +123,10 @@ export function layoutDiagram(
   };
 }
 
-/** The y of the first partition that a dropped message would cross, or null if none is drawn. */
+/**
+ * Returns the y coordinate at which a dropped message from `from` to `to` first meets a partition's line in the
+ * diagram. Returns null if no partition is drawn between them at time `at`.
+ */
 export function cutBetween(
   { lines, partings }: LifelineLayout,
   { rows }: DiagramRows,

@@ -181,7 +181,10 @@ function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
   );
 }
 
-/** A hint that says why the diagram is standing still although it is set to follow playback. */
+/**
+ * A hint for when the diagram is set to follow playback but is standing still. It tells the user that there have been
+ * no new events to show.
+ */
 function IdleHint(props: ControlProps & DiagramProps) {
   const { until } = props.woven.sight;
   const follows = useStore(props.weave.store, ({ end }) => end === null);

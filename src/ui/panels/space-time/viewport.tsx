@@ -35,7 +35,10 @@ const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
 /** Hit radius around a diagram item in pixels, by pointer type. */
 const REACH = { fine: 14, coarse: 26 } as const;
 
-/** `weave` is the diagram's store; `woven` is the diagram currently shown. */
+/**
+ * The viewport of the space-time diagram. The prop `weave` is the diagram's store, and `woven` is the diagram currently
+ * shown.
+ */
 export function DiagramViewport(props: ControlProps & DiagramProps & { readonly wide: boolean }) {
   const { tongue: context, weave: diagramStore, woven: diagram } = props;
   const { says: text } = context;
@@ -137,7 +140,8 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
       const { scale, woven: diagram } = picture;
       const { sight } = diagram;
       const { end }: DiagramStoreState = diagramStore.store.getState();
-      // Pan from the last requested end time, as several drag events may arrive before the diagram updates.
+      // Pan from the end time that was last requested (`end`), not the one on screen (`sight.until`), because several
+      // drag events may arrive before the diagram is redrawn.
       const ahead = end === null ? 0 : end - sight.until;
       const perPixel = sight.span / (scale.right - scale.left);
       const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(sight.until + ahead);

@@ -20,8 +20,8 @@ function momentOf(details: MarkDetails): number {
 }
 
 /**
- * The time window after zooming by `by` (above 1 zooms in), ending no later than `last`. Anchored at the selection,
- * else the centre, or the end while following playback.
+ * Returns the time window after zooming by the factor `by` (above 1 zooms in). It ends no later than `last`. The zoom
+ * centres on the selected item or else the window's middle; while following playback, the end stays fixed.
  */
 export function zoomDiagramWindow(
   state: DiagramStoreState,

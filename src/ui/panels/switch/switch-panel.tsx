@@ -1,4 +1,7 @@
-/** Panel that switches mode mid-run, as an intervention. The mode selector instead replays from the start. */
+/**
+ * A panel that switches the consistency mode in the middle of a run, as an intervention. In contrast, the main mode
+ * selector replays the whole run under the new mode.
+ */
 import type { Mode } from '../../../engine/index.ts';
 import { fitsPolicy, serialLevelIn } from '../../../engine/internal.ts';
 import { MODES } from '../../../engine/index.ts';

@@ -5,7 +5,10 @@ import type { State } from '../../../store/state/state.ts';
 
 type Steps = Try['steps'];
 
-/** Index of the performed demo step (in `done`) to caption now. `shown` is the current index, or -1. */
+/**
+ * Returns the index in `done` (the demo steps performed so far) of the step whose caption should be shown. `shown` is
+ * the index now shown, or -1. A caption is shown only once its step has taken effect.
+ */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);
   return next >= 0 && hasHadEffect(done.slice(0, next + 1), state)
@@ -13,7 +16,10 @@ export function captionStep(done: Steps, shown: number, state: State): number {
     : shown;
 }
 
-/** True once the last step's fault is visible or its request has been answered. */
+/**
+ * True once the last of these demo steps has had a visible effect: its fault or repair shows in the run, or its client
+ * request has been answered.
+ */
 function hasHadEffect(steps: Steps, { slice, scenario }: State): boolean {
   const last = steps.at(-1)!.action;
   if (last?.kind === 'repair') return !anyBroken(slice);

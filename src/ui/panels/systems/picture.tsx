@@ -20,7 +20,10 @@ import { MapLand, MapPatterns } from '../../map/map-land.tsx';
 import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
 
-/** Lay the thumbnail out at twice its displayed size, since the map's margins are meant for a full screen. */
+/**
+ * The thumbnail is laid out at this size, which is twice its displayed size. The map's margins are designed for a full
+ * screen and would take up too much of a smaller layout.
+ */
 const SIZE = { width: 320, height: 360 };
 /** Gap on each side of a cut, in per mille of the cable's length. */
 const GAP = 90;
@@ -88,7 +91,10 @@ interface Board {
 
 const HIGH = 42;
 
-/** The value that a case study's thumbnail starts with. For a payment service, 0 unfinished payments. */
+/**
+ * The value initially shown in a case study's thumbnail. For a service that runs multi-step payments, the value shown
+ * is the number of unfinished payments, which starts at 0.
+ */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);
   return isFlow ? 0 : (settings.initial[key] ?? null);

@@ -144,15 +144,20 @@ function forgetLater({ app, screen }: Led): void {
   showing.set(app, { leave, hurry: null });
 }
 
-/** Restarts the scenario as an undoable step if the run was changed or played past `until`. Returns true if it did. */
+/**
+ * Restarts the scenario before a demo, if the user has changed the run or played it past the time `until`. The restart
+ * can be undone. Returns true if it restarted.
+ */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Also restart if the run was played past the demo's end, or the "viewing the past" notice would show.
+  // Restart if the user changed the run, or has already played it past the demo's end (`until`). In the second case,
+  // the demo would otherwise play under a "viewing the past" notice.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
     run.settings.length + run.interventions.length > 0;
-  // A locked run is not restarted; the demo's first intervention will show the notice that the run is locked.
+  // Do not restart a run that is unchanged, or one that was shared as read-only (`lock`). For a read-only run, the
+  // demo's first intervention is refused with a notice that explains why.
   if (!isTouched || lock !== 'none') return false;
   actions.openStage(run.scenario);
   return true;
@@ -167,7 +172,10 @@ function actorsOf({ steps }: Try): readonly [string, string] {
   return [first, second];
 }
 
-/** Sets a client's pay button to the amount and payee of the demo's request. */
+/**
+ * When a demo makes a payment for a client, sets that client's Pay button to the same amount and payee, so that the
+ * user can repeat the payment.
+ */
 function offerAgain({ app, screen }: Led, action: Action): void {
   if (action.kind !== 'invoke' || action.act.kind !== 'change') return;
   const { client } = action;

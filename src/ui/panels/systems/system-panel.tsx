@@ -22,8 +22,8 @@ interface Props {
 }
 
 /**
- * Names a case study's initial strategy or mode. The mode alone can mislead: asynchronous replication is simulated on
- * Raft.
+ * Returns the name of the strategy that a case study starts with, or of its mode if there is no strategy. The mode
+ * alone could mislead: for example, asynchronous replication is simulated on top of Raft.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;

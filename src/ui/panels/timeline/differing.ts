@@ -24,7 +24,8 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
 }
 
 /**
- * Pairs each request found in only one run with the other run's nearest identical one. Drops pairs with equal outcomes.
+ * Some requests appear in only one of two compared runs. Pairs each with the identical request that is nearest in time
+ * in the other run, and omits the pair if both had the same outcome.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
   const left = operations.filter(({ here }) => here === null);

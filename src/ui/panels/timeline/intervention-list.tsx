@@ -14,7 +14,10 @@ const BY: Micros = 200_000;
 /** Maximum number of interventions listed, keeping the newest. */
 const MOST = 8;
 
-/** The interventions that `run` dropped when it forked, taken from the newest related branch that has any. */
+/**
+ * Intervening in the past forks a run and drops its later interventions, which stay in a saved branch. Returns those
+ * that `run` dropped, as found in the newest branch that shares its start and has any.
+ */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {
     const { there } = runDifference(run, left);

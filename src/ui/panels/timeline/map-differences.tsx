@@ -20,7 +20,10 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** While paused, a branch comparison is shown only if it was computed this close to the playhead. */
+/**
+ * While playback is paused, the map shows the differences between two branches only if they were computed for a time at
+ * most this far from the playback position.
+ */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({
@@ -33,7 +36,8 @@ function OtherNumbers({
   const [scenario, comparison, isCurrent] = useApp(
     useShallow((state) => {
       const comparison = state.timelineResults?.comparison ?? null;
-      // While paused, hide a comparison computed for another time. During playback it is about to be refreshed.
+      // While paused, the comparison with another branch is shown only if it was computed for about the current time.
+      // During playback it is always shown, because it is about to be refreshed.
       const isCurrent =
         comparison !== null &&
         (state.playing || Math.abs(state.playhead - comparison.time) <= NEAR);

@@ -23,7 +23,10 @@ export interface Scale {
   readonly edges: readonly Micros[];
 }
 
-/** The shortest round timeline length that leaves room after `frontier`, the furthest time played. */
+/**
+ * Returns the duration that the timeline displays: the shortest preset in `SPANS` that still leaves room after
+ * `frontier`, the furthest time played.
+ */
 export const timelineSpan = (frontier: Micros): Micros =>
   SPANS.find((span) => frontier <= span * FARTHEST) ?? Math.max(frontier, SPANS.at(-1)!);
 
@@ -39,9 +42,12 @@ export function evenScale(span: Micros): Scale {
   return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
 }
 
-/** Time left uncollapsed on the timeline before an intervention, and after it so as to include the reply. */
+/**
+ * The timeline collapses idle time, except around an intervention. It keeps `BEFORE` µs before each one, and `AFTER` µs
+ * after it, which is long enough to include the reply.
+ */
 const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
-/** An idle period is drawn no wider than this duration. */
+/** On the timeline, a longer idle period is compressed to the width that this much time would take. */
 const QUIET: Micros = 600_000;
 /** Width reserved for a tick label, in percent. */
 const LABEL = 14;

@@ -1,4 +1,7 @@
-/** The timeline slider. Its thumb is moved outside React, which sees the playhead only five times a second. */
+/**
+ * The timeline slider. Its thumb is moved by direct DOM updates, because React is told the playhead's position only
+ * five times a second.
+ */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -32,8 +35,8 @@ function seekTarget(key: string, at: Micros, frontier: Micros): Micros | undefin
 const STEP = 200;
 
 /**
- * Keeps the slider's thumb at the playhead. With `glides`, CSS interpolates between periodic updates, as per-frame ones
- * cost 20% of a frame.
+ * Keeps the slider's thumb at the playhead. If `glides` is true, the thumb is moved only periodically and a CSS
+ * transition smooths the motion, because moving it on every frame costs 20% of the frame time.
  */
 function useThumb(
   line: RefObject<HTMLElement | null>,
@@ -73,7 +76,10 @@ export function TimeSlider({
   readonly says: TimeMessages;
   readonly scale: Scale;
   readonly className: string;
-  /** If set, a tap calls this and only dragging seeks. For timelines too thin to tap accurately. */
+  /**
+   * If set, tapping the timeline calls this function instead of seeking, and only dragging seeks. Use it where the
+   * timeline is too thin to tap accurately.
+   */
   readonly onTap?: () => void;
   readonly children?: ReactNode;
 }) {

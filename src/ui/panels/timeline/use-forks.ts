@@ -34,7 +34,8 @@ export function useForks(context: TimelineTextContext): void {
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });
         const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
-        // Defer the fork notice, so that it replaces the intervention's own notice.
+        // The intervention that created this branch sets a notice too. Set the notice about the new branch in a
+        // microtask, so that it comes later and replaces that one.
         queueMicrotask(() => app.store.setState({ notice }));
       }),
     [app, screen, context],

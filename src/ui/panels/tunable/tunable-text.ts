@@ -19,7 +19,8 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   if (sharedAtHome === 0) return text.misses({ write, read });
   if (standIns) return text.standInsMiss({ write, read });
   if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
-  // Say that quorums share "at least" `shared` replicas, unless that is already the maximum possible (`all`).
+  // The text says that the read and write quorums share "at least" `shared` replicas. It drops "at least" if they
+  // cannot share more, that is, if `shared` is the size of the smaller quorum (`all`).
   const all = Math.min(agreement.write.need, agreement.read.need);
   const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
   return text.shares({ write, read, shared, extent });
@@ -28,7 +29,10 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** Names a partition side, or just the hosts in `part` if the side's hosts differ in what they can do. */
+/**
+ * Returns a label for one side of a partition. If the side's hosts differ in which requests they can serve, it lists
+ * just the hosts of the group `part` instead.
+ */
 function sideName(
   words: Messages,
   text: TunableMessages,
@@ -45,7 +49,10 @@ function sideName(
   return text.side({ side: name, copies, of, standIns });
 }
 
-/** An unnamed partition side is described by its sites, or as "the others" if it has more than this many. */
+/**
+ * A partition side with no name of its own is described by listing its sites. If it has more sites than this, it is
+ * called "the others" instead.
+ */
 const MAX_LISTED_SITES = 3;
 
 function othersOf({ sides }: CutAbility): SideAbility | undefined {
@@ -91,7 +98,7 @@ export function cutText(
   return text.cutLine({ ifCut: opening, clauses: clauses.join('; ') });
 }
 
-/** True if some named partition leaves more than one side able to both read and write. */
+/** True if any of the scenario's predefined partitions leaves two or more sides each able to both read and write. */
 export function allowsSplitBrain({ cuts }: QuorumAnalysis): boolean {
   const pays = ({ parts }: SideAbility): boolean =>
     parts.some(({ powers }) => powers.read && powers.write);

@@ -90,7 +90,8 @@ function CounterexampleLink({ shares }: { readonly shares: boolean }) {
   const follow = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    // Add no history entry if this run is already open, so that Back returns to the previous run.
+    // Add a browser history entry only if the counterexample is not already open. A duplicate entry would stop Back
+    // from returning to the previous run.
     if (!here) pushRunEntry(`#${HALF_DONE_WRITE}`);
     actions.openPanel(null);
     actions.openLink(HALF_DONE_WRITE, text.watch);

@@ -77,7 +77,8 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     }),
     [words, scenario, app, strings, run, violations, lostWrites],
   );
-  // Store the chosen violation's history index rather than the object, which a reloaded run would replace.
+  // Remember the chosen violation by its index in the history (`at`), because the violation objects are replaced
+  // whenever the run is reloaded.
   const [chosen, setChosen] = useState(() => leadingViolation(app.store.getState().slice)?.at);
   const lead = useRef<HTMLParagraphElement>(null);
   const shown = violations.find(({ at }) => at === chosen) ?? violations[0];
@@ -164,7 +165,10 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/** Labels a proof's operations: the first two as conflicting, the rest as the origin of the value they read. */
+/**
+ * Gives each operation in a violation's proof a role. The first two contradict each other. Any others only show where
+ * the values that were read came from.
+ */
 function rolesOf(
   strings: ProofMessages,
   { operations, must }: RunProof,

@@ -36,7 +36,10 @@ function dynamoRuns(
   };
 }
 
-/** The features that the simulator models for Dynamo with Paxos: no read repair, and ballots as timestamps. */
+/**
+ * Lists for display which features are simulated when Dynamo runs with Paxos. Unlike plain Dynamo, it has no read
+ * repair, and it uses ballots as timestamps.
+ */
 function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
   const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;

@@ -17,7 +17,10 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }
 
-/** The lowest log index that every replica's inspection data includes. */
+/**
+ * The first log index to show when the replicas' Raft logs are displayed side by side. Each of `logs` may omit its
+ * oldest entries, so this is the highest of their starting indices.
+ */
 export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));
 }

@@ -27,7 +27,8 @@ export function attachKeys(
     waiting = undefined;
     for (const event of keys) handle(event);
   };
-  // Replay the queued keys after the store update finishes, not during it.
+  // Key presses are queued in `waiting` until a run has loaded. Replay them in a microtask, so that they run after the
+  // current store update and not during it.
   const unwatch = app.store.subscribe(() => waiting && queueMicrotask(release));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (waiting) waiting.push(event);
@@ -36,7 +37,8 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // True if a matching control was focused by keyboard, and so should handle Enter and Space itself.
+    // True if the event's target is a control that matches the selector `kinds` and was not focused by a click or tap.
+    // Such a control should handle Enter and Space itself.
     const own = (kinds: string): boolean => !pointed.is(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };
@@ -82,7 +84,7 @@ function handleKey(
     return true;
   }
   if (!shortcutsActive(app, target)) return false;
-  // Leave Space to a keyboard-focused control.
+  // If a control has keyboard focus, Space must activate that control, so do not treat it as a shortcut.
   if (event.key === ' ' && own('button, a, input, summary, [role=button]')) return false;
   return runShortcut(event, { app, screen, target });
 }

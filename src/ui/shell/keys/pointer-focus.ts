@@ -1,4 +1,7 @@
-/** Tracks controls focused by a pointer, so that a later Space does not click one again and pay twice. */
+/**
+ * Selects the controls to track when a mouse or touch focuses them. Without tracking, a later press of Space would
+ * activate such a control again and could repeat a payment.
+ */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
@@ -8,9 +11,13 @@ export interface PointerFocus {
   readonly stop: () => void;
 }
 
-/** Marks pointer-pressed controls in `root` with `data-pointed`, which hides the focus ring but keeps the focus. */
+/**
+ * Sets `data-pointed` on each control in `root` that is clicked or tapped. Such a control keeps the keyboard focus, but
+ * CSS hides its focus ring.
+ */
 export function watchPointerFocus(root: Document): PointerFocus {
-  // Every control clicked since the keyboard last moved focus, as closing a panel may refocus an earlier one.
+  // Holds every control clicked since the keyboard last moved the focus. The latest one is not enough, because closing
+  // a panel may return the focus to a control that was clicked earlier.
   const pointed = new Set<Element>();
   const forget = (): void => {
     for (const control of pointed) control.removeAttribute('data-pointed');

@@ -62,7 +62,10 @@ function onCommit(
   return { kind: 'paxos-commit-ack', operation, key, ballot, versionId: proposal.version.value.id };
 }
 
-/** Stores a chosen version. Persisting the acceptor's state also syncs the version, even under a periodic commit log. */
+/**
+ * Stores a version that Paxos has chosen. It is durable even with a periodic commit log, because the acceptor's state
+ * is then persisted, and that disk sync covers the version too.
+ */
 function learn(step: DynamoStep, key: Key, chosen: WritingProposal): void {
   apply(step, chosen.version);
   const before = acceptorOf(step.state, key);

@@ -5,7 +5,10 @@ import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
-/** Maximum number of Paxos rounds that the winning proposer needs to finish. */
+/**
+ * The most message rounds that a Paxos proposer needs to finish one operation. A proposer that lost to it first backs
+ * off for up to this many round times.
+ */
 const ROUNDS = 4;
 
 /** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */
@@ -18,8 +21,8 @@ function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micr
 }
 
 /**
- * The range of the backoff: one to four round times after first losing to a higher ballot. The upper end doubles with
- * each further loss, up to a quarter of the timeout.
+ * The minimum and maximum backoff after losing to a higher ballot. After the first loss it is one to four Paxos round
+ * times. The maximum doubles with each further loss, up to a quarter of the write timeout.
  */
 export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Micros, Micros] {
   const round = roundTime(step, proposer);

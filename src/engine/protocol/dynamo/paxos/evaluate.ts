@@ -13,7 +13,10 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/** True if the client of operation `id` has since made a later write, whose result replaced that of `id`. */
+/**
+ * True if the client has moved on from operation `id` to a later write. `results` keeps only each client's latest
+ * result, so it no longer holds that of `id`.
+ */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 
@@ -45,7 +48,8 @@ function evaluateWrite(
 ): Evaluated {
   const { op } = request;
   const seen = current.value;
-  // Replicas store versions by last write wins, so timestamps must follow the order that Paxos chose.
+  // Replicas keep the version with the highest timestamp (last write wins). So this write's timestamp must exceed the
+  // current version's, or the order that Paxos chose would be lost.
   const time = Math.max(ballotTime(ballot), current.stamp[0] + 1);
   if (op.f === 'update') {
     const made = changedVersion(step, request, op, current, time);

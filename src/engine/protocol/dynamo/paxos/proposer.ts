@@ -130,7 +130,8 @@ function onPromised(
     step.out.note({ kind: 'paxos-recognised', ...header });
     return commit(step, proposer, latest);
   }
-  // If some acceptors missed the last commit, resend it: a majority must store it before a new proposal replaces it.
+  // If some acceptors missed the latest commit, resend it to them along with the read. A majority must have stored that
+  // commit before a new proposal replaces it.
   read(step, proposer, latest, commits.length < promises.length ? latest : null);
 }
 
@@ -189,7 +190,10 @@ function onChosen(
   commit(step, proposer, proposal);
 }
 
-/** Tells all of the key's replicas to store the chosen version. Only the acceptors' acknowledgements count. */
+/**
+ * Paxos's commit round: tells all of the key's live replicas to store the chosen version. Only those that served as
+ * acceptors count towards the majority of acknowledgements.
+ */
 function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal): void {
   const request = { kind: 'paxos-commit', ...headerOf(proposer), proposal } as const;
   const { owners } = walkOf(step.state.ring, request.key);
@@ -216,7 +220,10 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
   out.respond(operation, { ...reply, answeredBy: proposer.answered });
 }
 
-/** Handles a rejection. One aborts a prepare round; a propose round aborts once a majority is impossible. */
+/**
+ * Handles an acceptor's rejection. A single rejection aborts a prepare round. A propose round is aborted only when the
+ * remaining acceptors can no longer form a majority.
+ */
 function onReject(
   step: DynamoStep,
   proposer: Proposer,

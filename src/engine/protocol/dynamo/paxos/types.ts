@@ -13,7 +13,10 @@ export interface Proposal {
   readonly ballot: Ballot;
   /** The key's next version. Null in a no-op proposal, which leaves the key unchanged. */
   readonly version: DynamoVersion | null;
-  /** The latest result of each client that has tried to write this key, including this proposal's. */
+  /**
+   * For each client that has tried to write this key, the result of its latest attempt. The list includes the result of
+   * the operation being proposed.
+   */
   readonly results: readonly ClientResult[];
 }
 
@@ -47,7 +50,10 @@ export type PaxosMessage = Header &
       }
     /** Refuses a Prepare or a Propose, because the higher ballot `promised` has been promised. */
     | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
-    /** `missed` is the latest commit, if some acceptors may lack it. The receiver applies it before reading. */
+    /**
+     * `missed` is the latest committed proposal, included if some acceptors may not have it, and otherwise null. The
+     * receiver applies it before reading.
+     */
     | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }

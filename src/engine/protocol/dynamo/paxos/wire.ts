@@ -26,10 +26,16 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
   return version ? [version] : [];
 }
 
-/** True if the receiver stores the message's version. Accepting a proposal does not store it. */
+/**
+ * True if the receiver writes the version in this message to its store. It does so for a commit, and for a read, which
+ * can carry a commit that it missed. Accepting a proposal stores no version.
+ */
 export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';
 
-/** A Paxos message's size in words, excluding its version: two for the ballot and three per client result. */
+/**
+ * The modelled size of a Paxos message in words, not counting the data version that it carries: two words for the
+ * ballot, and three for each client result in its proposal.
+ */
 export const paxosWords = (message: PaxosMessage): number =>
   2 + 3 * (proposalIn(message)?.results.length ?? 0);
