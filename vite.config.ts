@@ -36,8 +36,7 @@ const config: ViteUserConfig = {
     },
   },
   test: {
-    // Timeouts are long so that tests pass on a busy machine. Tests that guard performance check the amount of work
-    // done rather than elapsed time.
+    // Timeouts are long so that tests pass on a busy machine. Performance tests count work, not elapsed time.
     testTimeout: 180_000,
     hookTimeout: 180_000,
     // Use all cores: Vitest's default leaves one idle, which is half of a two-core machine.

@@ -56,8 +56,7 @@ async function loadKeyHandler(): Promise<void> {
     document.removeEventListener('keydown', holdKey);
     attachKeys(app, screen, earlyKeys);
   } catch {
-    // The key handler failed to load. Discard the key presses buffered for it, because a later retry would replay them
-    // much too late.
+    // Loading failed. Discard the buffered key presses, because a later retry would replay them much too late.
     earlyKeys.length = 0;
     addEventListener('keydown', () => void loadKeyHandler(), { once: true });
   }

@@ -11,10 +11,7 @@ const byTitle = (paths, titles, matching, others) => ({
   [others]: { paths, titles: `^(?!.*${titles})` },
 });
 
-/**
- * The Vitest parts of `npm run prove`. A test file belongs to the part whose `paths` has the longest prefix of its
- * path.
- */
+/** The Vitest parts of `npm run prove`. A test file belongs to the part with the longest matching prefix in `paths`. */
 const VITEST = {
   ...byTitle(['test/swarm/swarm.test.ts'], 'is found', 'swarm-bugs', 'swarm-promises'),
   'swarm-changes': {

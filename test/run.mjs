@@ -136,10 +136,7 @@ function randomRuns({ skip, runs }) {
   );
 }
 
-/**
- * Returns the test files that `paths` selects and whose names match `ending`. If `paths` is absent, returns [], which
- * makes the test runner run all files.
- */
+/** The test files that `paths` selects and `ending` matches. Without `paths`, returns [], which runs all test files. */
 function filesAt(paths, ending) {
   if (!paths) return [];
   const files = readdirSync(join(root, 'test'), { recursive: true })

@@ -6,7 +6,7 @@ const spot = (side: SignSpot['side'], dx: number, dy: number): SignSpot => ({ si
 export const FIVE_CITIES: {
   readonly signs: MapAtlas['signs'];
   readonly pins: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
-  /** Curvature overrides for links that would overlap with the default curvature. */
+  /** Custom curvatures for links that would overlap each other if drawn with the default one. */
   readonly bows: Readonly<Record<string, number>>;
 } = {
   signs: {

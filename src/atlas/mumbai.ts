@@ -7,10 +7,7 @@ import { lakes, rings } from './mumbai-coast.json';
 
 export type LonLat = readonly [lon: number, lat: number];
 
-/**
- * Where the label that shows a replica's value goes on the map: the side of its node, and an offset in drawing
- * units.
- */
+/** The map position of a replica's value label: the side of its node, and an offset in drawing units. */
 export interface SignSpot {
   readonly side: 'west' | 'east' | 'north' | 'south';
   readonly dx: number;
@@ -21,10 +18,7 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /**
-   * The hosts located on this landmass. A landmass without hosts can name another in `follows`, and is then treated as
-   * having that one's hosts.
-   */
+  /** The hosts on this landmass. One that has none can borrow the hosts of the landmass named in `follows`. */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }
@@ -49,10 +43,7 @@ export interface MapAtlas {
   }[];
   /** Maps each host without links of its own to the node whose links it shares. */
   readonly beside?: Readonly<Record<string, string>>;
-  /**
-   * Where each host's value label goes on the map. `room` is the placement in presenter view, where labels are
-   * larger.
-   */
+  /** Where each host's value label goes on the map. `room` is for presenter view, where labels are larger. */
   readonly signs: Readonly<
     Record<string, { readonly wide: SignSpot; readonly phone: SignSpot; readonly room?: SignSpot }>
   >;

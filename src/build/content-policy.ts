@@ -46,7 +46,7 @@ export function policyOf(html: string, isSingleFile: boolean): string {
     .join('; ');
 }
 
-/** Inserts the policy ahead of all scripts and styles. Throws if the policy would break the page. */
+/** Inserts the Content Security Policy ahead of all scripts and styles. Throws if the policy would break the page. */
 export function withPolicy(html: string, isSingleFile: boolean): string {
   const body = html.replaceAll(/<(script|style)\b[^>]*>[^]*?<\/\1>/g, '');
   const loose = INLINE_ATTRIBUTE.exec(body);

@@ -1,7 +1,4 @@
-/**
- * Prerenders the first frame into index.html and inlines the built CSS, so the page shows without scripts or further
- * requests.
- */
+/** Prerenders the first frame into index.html and inlines the CSS, so the page shows with no script or extra request. */
 import react from '@vitejs/plugin-react';
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';

@@ -6,7 +6,7 @@ import type { Plugin } from 'vite';
 import { WORKER_POLICY } from './content-policy.ts';
 
 const WORKER = 'sw.js';
-/** True for files not to precache: the service worker, source maps, README and link preview images. */
+/** True for files not to precache: the service worker, source maps, and the images for the README and link previews. */
 const isLeftOut = (name: string): boolean =>
   name === WORKER || name.endsWith('.map') || ['screenshot.png', 'preview.png'].includes(name);
 

@@ -1,7 +1,4 @@
-/**
- * Adds an unsupported-browser notice to index.html; such browsers would otherwise show a frozen first frame. The
- * notice uses only ES5 and CSS 2, so any browser can display it.
- */
+/** Adds an unsupported-browser notice to index.html, which would otherwise look frozen. It uses only ES5 and CSS 2. */
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
 

@@ -1,7 +1,4 @@
-/**
- * `vite build --mode single` builds the app as one HTML file that opens without a server. Scripts, workers and
- * fonts are all inlined.
- */
+/** `vite build --mode single` inlines scripts, workers and fonts into one HTML file that opens without a server. */
 import { readFileSync } from 'node:fs';
 import type { Plugin, UserConfig } from 'vite';
 

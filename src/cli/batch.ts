@@ -24,10 +24,7 @@ export interface BatchReport {
   readonly asShipped?: true;
 }
 
-/**
- * A warning that some runs skipped requests or hit a key's size limit. `runs` counts those runs; `seed` and the
- * inherited fields describe the first of them.
- */
+/** A warning that `runs` runs skipped requests or hit a key's size limit. The other fields describe the first one. */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
   readonly runs: number;
@@ -87,8 +84,7 @@ function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: num
   return {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Leave `reasons` (the failure counts by reason) out of the averages. A run omits the reasons whose count is zero,
-    // so their mean over all runs would be too high.
+    // Do not average the failure counts (`reasons`): a run omits counts of zero, so their mean would be too high.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
     undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },
     read: read.map((micros) => micros / 1000),

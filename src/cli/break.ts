@@ -67,8 +67,7 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Any consistent system has an outage if enough links are cut. So finding an outage fails the command only if an
-  // outage was the only goal of the search.
+  // Cutting enough links causes an outage in any consistent system, so one is a failure only if it was the sole goal.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

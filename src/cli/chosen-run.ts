@@ -28,8 +28,7 @@ export interface ChosenRun {
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
-  // `--mode` always wins. Without it, keep the source run's mode only if there is no `--strategy`, because a strategy
-  // (a named configuration) brings its own mode.
+  // Without `--mode`, keep the source run's mode only if there is no `--strategy`, which brings its own mode.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,

@@ -212,7 +212,6 @@ export function integerOption(
   throw new UsageError(words.usage.whole({ option, ...limits, given: text }));
 }
 
-/** `--runs` and `--from`: how many seeds to try, and the first of them. */
 export function seedOptions(
   words: CliWords,
   values: { readonly runs?: string; readonly from?: string },

@@ -57,7 +57,6 @@ function acceptsGzip(header = ''): boolean {
   return coding !== undefined && !/;q=0(\.0*)?$/.test(coding);
 }
 
-/** Reads all regular files under `folder`, keyed by URL path. */
 function filesOf(folder: string): Map<string, Served> {
   const files = new Map<string, Served>();
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {

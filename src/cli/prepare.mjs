@@ -1,7 +1,4 @@
-/**
- * Builds the package: the page into dist/ and the `cap-local` command into dist-cli/. Runs as npm's `prepare`
- * script, because installing from a git URL does not run `prepack`.
- */
+/** Builds dist/ (the page) and dist-cli/ (the CLI). Runs as npm's `prepare`, since git installs do not run `prepack`. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -9,8 +9,7 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // `strategies` are the scenario's named alternative configurations. Leave them out if the run has already applied
-  // one, or if the run's settings have made them invalid.
+  // Omit the scenario's alternative `strategies` if the run has applied one, or if its settings make them invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -18,10 +17,7 @@ export function scenarioText(run: Run): string {
   return indented.length <= LIMITS.text ? indented : `${JSON.stringify(file)}\n`;
 }
 
-/**
- * Updates `promisedIn`, the list of modes that guarantee an invariant, for each of the scenario's invariants. The run's
- * settings can change whether its own mode gives that guarantee.
- */
+/** Updates the modes that guarantee each invariant (`promisedIn`), since the run's settings can change the guarantee. */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;
   const mode = modeOf(scenario);

@@ -14,10 +14,7 @@ import { pageServer } from './page-server.ts';
 import { UsageError } from './usage.ts';
 import type { CommandPrefix } from './usage.ts';
 
-/**
- * The same address as `npm start` uses. Browser storage is per origin, so a run saved under one command is also there
- * under the other.
- */
+/** The same address as `npm start`. Browser storage is per origin, so both commands see the same saved run. */
 const DEFAULTS = { host: '127.0.0.1', port: '4173' };
 
 const OPTIONS = {

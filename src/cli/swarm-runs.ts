@@ -24,10 +24,7 @@ export interface SwarmRequest {
   readonly runs: number;
   /** If set, check only this property: the one that the injected bug violates. */
   readonly only: string | undefined;
-  /**
-   * Whether to build a link that replays the first failing run. This is optional because the run's faults are first
-   * shrunk to a minimal set, which is slow.
-   */
+  /** Whether to build a replay link for the first failing run. Optional, because shrinking its faults first is slow. */
   readonly links: boolean;
 }
 

@@ -41,10 +41,7 @@ interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
   readonly says: string;
 }
 
-/**
- * Runs the `systems` command, which measures the case studies and compares the results with their expected ranges. The
- * exit code is 1 if any result is out of range.
- */
+/** Runs the `systems` command, which measures the case studies. Exits with 1 if a result is out of its expected range. */
 export async function systems(
   argv: readonly string[],
   invocation = NPM_RUN,
@@ -114,10 +111,7 @@ export async function systems(
   };
 }
 
-/**
- * The label for an expected result (claim) that has no description: the name of its metric, followed by the strategy
- * and variant under which it is measured.
- */
+/** The default label of an expected result (claim): its metric's name, then its strategy and scenario variant. */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,

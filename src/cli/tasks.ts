@@ -18,10 +18,7 @@ const open: OpenTaskWorker = (hear, died) => {
   };
 };
 
-/**
- * Resolves to each task's results in the order of `inputs`, regardless of thread scheduling. `progress` formats the
- * number of results so far, for display on a terminal.
- */
+/** Resolves to the tasks' results in the order of `inputs`. `progress` formats the count so far for a terminal. */
 export async function runTasks<Name extends TaskName>(
   name: Name,
   inputs: readonly TaskInput<Name>[],

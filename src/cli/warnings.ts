@@ -58,8 +58,7 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Turn off `--as-shipped`, which applies real databases' default settings, so that only the consistency levels set by
-  // the scenario itself remain.
+  // Turn off `--as-shipped` (real databases' defaults), so that only the scenario's own consistency levels remain.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

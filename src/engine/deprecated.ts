@@ -1,7 +1,4 @@
-/**
- * Deprecated names, kept so that code written against earlier releases still compiles. In each `A as B`, `B` is the
- * deprecated name and `A` is its replacement.
- */
+/** Old names, kept so that code for earlier releases compiles. In `A as B`, `B` is deprecated in favour of `A`. */
 export {
   type OrderCycle as Contradiction,
   reindexCycle as placedIn,

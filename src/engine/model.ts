@@ -50,10 +50,7 @@ const FIRST_CALL = (CALLERS + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
-/**
- * Returns `time` unchanged, but as a 32-bit integer if it fits, which V8 can store inline. A time stored as a
- * heap-allocated float makes a message or record a third larger.
- */
+/** Returns `time` as a 32-bit integer if it fits, which V8 stores inline. A boxed float makes a record a third larger. */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
 /** Returns `list` plus `item` in an array of exact size; `[...list, item]` over-allocates. */
@@ -77,10 +74,7 @@ export interface Content {
   readonly is?: Json;
 }
 
-/**
- * True if `data` is the content's only field. Callers can then copy that field directly, which is much faster than an
- * object spread.
- */
+/** True if `data` is the content's only field. Copying it directly is then much faster than an object spread. */
 export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
 
 export interface Value extends Content {
@@ -117,10 +111,7 @@ export interface Replacement {
   readonly amount: number;
 }
 
-/**
- * A position in a replicated log that can fork into branches. Positions are compared first by the branch's rank, then
- * by the index within that branch.
- */
+/** A position in a replicated log that can fork. Positions are ordered by the branch's rank, then by the index. */
 export type LogPosition = readonly [branch: number, index: number];
 export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
   (a[0] - b[0] || a[1] - b[1]) < 0;
@@ -148,7 +139,7 @@ export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
 export type Why =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
   | 'stepped-down' // Raft: the leader lost its majority (reads fail; appended writes are unknown).
-  | 'no-quorum' // Dynamo: too few replicas were believed alive before sending.
+  | 'no-quorum' // Dynamo: the coordinator believed that too few replicas were alive, so it did not send them the request.
   | 'too-old' // The replica's data may violate the staleness bound, or be older than what the client has seen.
   | 'timed-out' // No reply, or too few acknowledgements, before the deadline.
   | 'overload' //         A bounded queue was full.
@@ -184,10 +175,7 @@ export interface Reply {
   readonly limit?: number;
 }
 
-/**
- * What a message is for. The class determines the message's shape on the map, and is part of the key from which its
- * random delay and loss are drawn.
- */
+/** What a message is for. The class sets its shape on the map and is part of the key for its random delay and loss. */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 export interface ProtocolTypes {
@@ -236,10 +224,7 @@ export type Input<T extends ProtocolTypes> =
       readonly order?: number;
     }
   | {
-      /**
-       * Forced failover: makes this replica the leader of `members` without an election. Acknowledged writes may be
-       * lost.
-       */
+      /** Forced failover: this replica leads `members` without an election. Acknowledged writes may be lost. */
       readonly kind: 'takeover';
       readonly now: Micros;
       readonly steady?: Micros;
@@ -249,15 +234,9 @@ export type Input<T extends ProtocolTypes> =
       readonly delay: Micros;
       /** Positive sequence number of the operator's request. A later request has a higher one. */
       readonly order?: number;
-      /**
-       * Each forced takeover of leadership gets a number, its epoch. This is the highest epoch found on any replica,
-       * which the new takeover's epoch must exceed.
-       */
+      /** The highest epoch (the number of a forced takeover) on any replica. The new takeover's epoch must exceed it. */
       readonly after?: number;
-      /**
-       * Set if the replica taking over is already the leader. Such a takeover has lower priority: it loses to a
-       * takeover that any other replica starts from the same epoch.
-       */
+      /** Set if the replica taking over already leads. It then loses to any other takeover from the same epoch. */
       readonly yields?: true;
     }
   | {
@@ -341,10 +320,7 @@ export interface HeldVersion {
   readonly merged?: readonly number[];
 }
 
-/**
- * The sets of replicas that vote. A decision needs a majority in every set. There are two sets, the old and the new
- * voters, during Raft's joint consensus.
- */
+/** A decision needs a majority in every group of voters. Raft's joint consensus has two groups, the old and the new. */
 export interface VoterGroups {
   readonly groups: readonly (readonly ReplicaId[])[];
   readonly since: number;
@@ -369,15 +345,9 @@ export interface ReplicaStorage<T extends ProtocolTypes> {
 
 /** A log that can fork and roll back applied entries, as after a forced takeover or in a blockchain. */
 export interface Branches<T extends ProtocolTypes> {
-  /**
-   * Ranks this replica's copy of a log that may have forked. When the replicas reconnect, the copy with the highest
-   * rank survives. 0 if the log cannot have forked yet.
-   */
+  /** Ranks this replica's branch of a forked log; the highest survives reconnection. 0 if no fork is possible yet. */
   rank(replica: ReplicaStorage<T>): number;
-  /**
-   * The ids of the client operations in this replica's copy of the log, in order, starting at log index `from`. Entries
-   * that were compacted into a snapshot are included.
-   */
+  /** The client operation ids in this replica's log from index `from` on, in order, including those in a snapshot. */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
 }
 
@@ -398,10 +368,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
   /** The reply to send when a full queue rejects this message; null for none. */
   refusal?(message: T['Message']): T['Message'] | null;
-  /**
-   * True if the network must never duplicate this message. With two copies, the client could be told that its request
-   * was refused while the other copy takes effect.
-   */
+  /** True if this message must never be duplicated, since one copy could be refused while the other takes effect. */
   once?(message: T['Message']): boolean;
   /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
   carries(message: T['Message']): readonly VersionId[];
@@ -425,7 +392,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   versions(state: T['State']): readonly HeldVersion[];
   /** Optional fast lookup of one key's entry in `versions`. */
   versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
-  /** Hints kept here for others, with their intended owner. Raft: none. */
+  /** The hints that this replica stores for other replicas, each with its intended owner. Empty under Raft. */
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
@@ -434,9 +401,6 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    * Absent if the protocol has no membership changes.
    */
   wanted?(state: T['State']): readonly ReplicaId[];
-  /**
-   * Describes how the protocol's log can fork, e.g. in a blockchain. Absent if the protocol never rolls back an applied
-   * entry.
-   */
+  /** How the protocol's log can fork, e.g. in a blockchain. Absent if it never rolls back an applied entry. */
   readonly branches?: Branches<T>;
 }

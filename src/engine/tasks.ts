@@ -1,7 +1,4 @@
-/**
- * Tasks that the app and the CLI run on all cores. Each yields results one at a time, to show progress, and should end
- * within about a second.
- */
+/** Tasks that the app and CLI run on all cores. Each yields results as it goes, and should end in about a second. */
 import { measureLoad } from './decision/load.ts';
 import { measureFailures } from './decision/measure.ts';
 import type { Micros } from './model.ts';

@@ -33,7 +33,7 @@ export function spelledOut(model: RecordedModel, event: RecordedEvent): Recorded
   return whole === value ? event : { ...event, value: whole };
 }
 
-/** Operations whose completion, if it has a value, repeats the invocation's value. */
+/** Operations whose completion event, if it carries a value, must carry the same value as the invocation event. */
 const REPEATS = new Set([
   'write',
   'cas',

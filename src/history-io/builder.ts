@@ -1,7 +1,4 @@
-/**
- * Builds a history one event at a time. A single malformed event, such as a completion without an invocation, makes the
- * whole history invalid.
- */
+/** Builds a history event by event. One malformed event, such as a completion with no invocation, invalidates it. */
 import { isTransactional } from '../engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../engine/index.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
@@ -30,7 +27,6 @@ export interface RawEvent {
   readonly value: unknown;
   /** Undefined if the format has no key field; the key may then be part of the value. */
   readonly key: unknown;
-  /** All other fields, such as the error and the timestamp. */
   readonly others?: Readonly<Record<string, unknown>>;
 }
 
@@ -40,16 +36,13 @@ export interface HistoryMetadata {
   readonly init: unknown;
   /** Whether each value is a [key, value] pair (Jepsen's independent keys). */
   readonly independent: boolean | undefined;
-  /** True if the file names its model. Such a history is accepted even if it is empty or has no replies. */
+  /** True if the file names its data model. Such a history is accepted even if it is empty or has no replies. */
   readonly isDeclared: boolean;
 }
 
 export interface BuiltHistory {
   readonly history: RecordedHistory;
-  /**
-   * Possible initial states, either of the whole history or of each key, for a file that does not state one. Empty if
-   * the file states the initial state.
-   */
+  /** Possible initial states of the whole history or of each key. Empty if the file states the initial state. */
   readonly beginnings: readonly InitialCandidates[];
   /** All models that accept the history's operations. Empty if a model was specified. */
   readonly fits: readonly RecordedModel[];
@@ -81,10 +74,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /**
-   * The error to throw if an invocation event appears later. It is set when the history's first transaction has no
-   * invocation event, because the rest must then have none either.
-   */
+  /** Set if the first transaction has no invocation event. It is thrown if a later transaction does have one. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -173,8 +163,7 @@ export class HistoryBuilder {
     const events = this.events.map((event) => spelledOut(model, event));
     events.forEach((event, at) => this.check(model, event, at));
     compareAnswers(events, this.lines, this.warnings);
-    // For a register, `init: null` states that the initial value is null. For other models, it means that no initial
-    // state was given.
+    // `init: null` gives a register the initial value null. For other models, it means that none was given.
     const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
     const absent = this.absentKeys();
     const possible = hasInit ? [] : initialCandidates(model, events, absent, named !== undefined);
@@ -294,9 +283,7 @@ function keyedValue({ f, value }: RecordedEvent): readonly [unknown, unknown] | 
   return f === 'cas' && rest.length === 2 ? [key, rest] : null;
 }
 
-/**
- * True if every operation holds a transaction as its value, but is named `read` or `write` instead of the usual `txn`.
- */
+/** True if every operation holds a transaction as its value, but is named `read` or `write` instead of `txn`. */
 const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
   events.every(
     ({ type, f, value }) =>
@@ -325,10 +312,7 @@ function isIndependent(events: readonly RecordedEvent[]): boolean {
 const subject = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 
-/**
- * Validates a raw event. Histories from the tests of Elle (Jepsen's transaction checker) may omit `f` and `process`. A
- * transaction without a process is assigned a new one of its own.
- */
+/** Validates a raw event. Elle's test histories may omit `f` and `process`; an event without a process gets a new one. */
 function checked(
   raw: RawEvent,
   line: number,

@@ -24,10 +24,7 @@ const READS: readonly unknown[] = ['read', 'r', 'get', 'dequeue', 'drain'];
 const isRead = ({ f, value }: RecordedEvent): boolean =>
   READS.includes(f) || (isTransaction(value) && value.some(([step]) => READS.includes(step)));
 
-/**
- * A history may read a value that was never written, which is either the initial value or a bug. Warns if the verdict
- * depends on which of the two the checker assumed.
- */
+/** A value read but never written is either the initial value or a bug. Warns if the verdict depends on which it is. */
 export function initialWarnings(
   beginnings: readonly InitialCandidates[],
   init: unknown,
@@ -74,10 +71,7 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
   counter: 'eventual-counter',
 };
 
-/**
- * Checks a set or counter history against the eventually consistent variant of its model. Returns that variant if the
- * history satisfies it, and null otherwise.
- */
+/** Returns the eventually consistent variant of a set or counter history's model if the history meets it, else null. */
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
   if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;

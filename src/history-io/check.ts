@@ -55,10 +55,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         | 'ambiguous'
         | 'unsettled'
         | 'behind';
-      /**
-       * The initial state with which the history was checked. If it was inferred rather than given in the file,
-       * `assumed` holds it too.
-       */
+      /** The initial state used for the check. If it was inferred and not given in the file, `assumed` holds it too. */
       readonly init: unknown;
       readonly assumed: { readonly value: unknown } | null;
       readonly judgement: Omit<Judgement, 'model'> & {
@@ -94,7 +91,6 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
 export type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
 
 export interface RecordOptions extends JudgeOptions {
-  /** Check causal consistency instead of linearizability. */
   readonly causal?: boolean;
 }
 
@@ -104,8 +100,7 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   if (isUnchecked(record.history.model)) return uncheckedRecord(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
-  // A history in which no operation has a result would pass trivially. That may be a parsing problem, so report
-  // unknown.
+  // A history in which no operation has a result passes trivially but may be misparsed, so report unknown.
   const isUnanswered = !hasResults(record.history) && !record.isDeclared;
   const { ifAnswered } = record;
   const isAmbiguous = ifAnswered && recordVerdict(judgeRecord(ifAnswered, options)) !== 'ok';
@@ -221,10 +216,7 @@ const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgeme
 
 type HistoryRecord = ReadRecord & { readonly kind: 'history' };
 
-/**
- * If the history's initial state is unknown, picks the candidate state under which the history fares best, so that a
- * wrong guess does not cause a false violation.
- */
+/** If the initial state is unknown, picks the one that fits the history best, so as not to report a false violation. */
 function withBestInitialState(
   { history, beginnings }: HistoryRecord,
   options: JudgeOptions,
@@ -291,7 +283,7 @@ function judgeSessions({
 
 const IMPLIED: ModelVerdict = { verdict: 'ok', why: null, proof: null };
 
-/** Checks a register history for causal consistency, using session order only. */
+/** Checks a register history for causal consistency, using each session's order and ignoring real time. */
 function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord {
   const { id, line, lines, warnings } = record;
   const history = withBestInitialState(record, options);
@@ -343,10 +335,7 @@ export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
   return worst(Object.values(judged.verdicts));
 }
 
-/**
- * The verdict shown to users. A history whose model has no linearizability check (`isUnchecked`) is reported as unknown
- * rather than ok.
- */
+/** The verdict shown to users. If the history's model has no linearizability check, it is unknown rather than ok. */
 export const findingOf = (judged: JudgedRecord): Verdict | 'broken' =>
   judged.kind === 'history' && isUnchecked(judged.judgement.model)
     ? 'unknown'

@@ -14,7 +14,7 @@ export interface TraceEvent {
   readonly tid: number;
   readonly ts?: Micros;
   readonly dur?: Micros;
-  /** Scope of an instant event: `t` is its thread. */
+  /** The scope of an instant event in the Chrome trace format. `t` means that it belongs to one thread. */
   readonly s?: 't';
   readonly cat?: string;
   readonly id?: number;
@@ -189,7 +189,8 @@ function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): Trace
         ? { pid: PROCESS.clients, tid: -1 - end, ts }
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
-    // Flow arrows must attach to slices. At 1 µs long, these slices can never partly overlap.
+    // In the Chrome trace format, arrows must attach to slices (timed spans). These are 1 µs long, so they never partly
+    // overlap.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

@@ -115,8 +115,7 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // A history in brackets can fail on its own while parsing continues with the next. One without brackets is the
-      // whole file, so rethrow the error.
+      // If a bracketed history fails, parsing goes on to the next. An unbracketed one is the whole file, so throw.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

@@ -17,10 +17,7 @@ export type Edn =
   | readonly Edn[]
   | { readonly [name: string]: Edn };
 
-/**
- * An EDN symbol (an unquoted word). Jepsen writes symbols in error fields. A symbol anywhere else is probably a
- * corrupted `nil` or keyword.
- */
+/** An EDN symbol (an unquoted word). Outside Jepsen's error fields, it is probably a corrupted `nil` or keyword. */
 export class BareWord {
   readonly word: string;
 
@@ -157,8 +154,7 @@ export class EdnText {
 
   private lineAt(position: number): number {
     if (position < this.counted) {
-      // `position` lies before the point up to which lines were counted, so count backwards. This happens only when an
-      // error message needs the line of an earlier opening bracket.
+      // Count backwards from the last counted point. Only errors that cite an earlier opening bracket need this.
       return this.line - newlines(this.text, position, this.counted);
     }
     this.line += newlines(this.text, this.counted, position);
@@ -183,8 +179,7 @@ export class EdnText {
     for (;;) {
       let code = this.text.charCodeAt(this.at);
       while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.at);
-      // Fast path: return at once if the character cannot start whitespace or a comment. That holds for `"` (34), and
-      // for every ASCII character after `#` (35) except `;` (59).
+      // Fast path: `"` (34) and every ASCII character after `#` (35) but `;` (59) cannot start a space or comment.
       if (code === 34 || (code > 35 && code !== 59 && code < 128)) return;
       this.match(SPACE);
       if (this.text[this.at] === ';') {
@@ -346,10 +341,7 @@ function newlines(text: string, from: number, to: number): number {
   return count;
 }
 
-/**
- * Returns `value`, or throws if it contains an EDN symbol (a bare word without quotes or a colon), which could
- * otherwise be mistaken for a data value.
- */
+/** Returns `value`, or throws if it contains an EDN symbol (a bare word), which could be mistaken for data. */
 export function rejectSymbols<T extends Edn | undefined>(value: T, line: number): T {
   if (value instanceof BareWord)
     throw new RecordError('not-edn', line, { text: inputExcerpt(value.word) });

@@ -51,10 +51,7 @@ export interface Explanation {
   /** Index of the offending operation. `fine` lists the results that it could validly have returned. */
   readonly blame: number;
   readonly fine: readonly unknown[];
-  /**
-   * For a violation in a set or a counter: the set element or the counter total that was wrong. `flaw` says in what
-   * way.
-   */
+  /** For a violation in a set or a counter: the element or total that was wrong. `flaw` says in what way. */
   readonly value?: unknown;
 }
 
@@ -69,17 +66,11 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
   'incompatible-order': 'disorder',
 };
 
-/**
- * Returns the `flaw` to show in the explanation of an anomaly that a single read reveals. Returns null for an anomaly
- * that is a dependency cycle.
- */
+/** The `flaw` to show when explaining an anomaly that a single read reveals. Null for a dependency cycle. */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
-/**
- * Builds the explanation of a violation from its witness. The witness refers to operations by index, so `operations`
- * must be the whole history.
- */
+/** Explains a violation from its witness. `operations` must be the whole history, since the witness indexes into it. */
 export function explainHistory(
   { operations: members, edges, blame, fine }: Witness,
   operations: readonly RecordedOperation[],
@@ -96,10 +87,7 @@ function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): b
   return type === 'fail' && f !== 'read' && JSON.stringify(made) === JSON.stringify(value);
 }
 
-/**
- * Explains a violation for which no proof was found. It names only one operation: the one that completes at event index
- * `firstBad`, after which the history is no longer linearizable.
- */
+/** Explains a violation without a proof, by naming the operation that completes at the violating event `firstBad`. */
 export function explainUnproven(
   firstBad: number,
   operations: readonly RecordedOperation[],

@@ -12,14 +12,14 @@ export interface InitialCandidates {
   readonly doubts?: readonly SuspectInitialValue[];
 }
 
-/** A value read from a key before any write of it to that key: either the initial value or a bug. */
+/**
+ * A value that was read from a key before anyone wrote it there. It is either the key's initial value or a sign of a
+ * bug.
+ */
 export interface SuspectInitialValue {
   readonly key: string | null;
   readonly value: unknown;
-  /**
-   * True if the value is not accepted as the key's initial value, so that reading it counts as a bug in the system
-   * under test.
-   */
+  /** True if the value is not accepted as the key's initial value, so reading it is a bug in the system under test. */
   readonly isRejected: boolean;
 }
 
@@ -47,8 +47,7 @@ export function initialCandidates(
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
     const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
-    // If nil was never written to the key, then finding the key absent or reading nil means that its initial value was
-    // nil.
+    // If nil was never written to the key, then finding it absent or nil means that its initial value was nil.
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
@@ -80,10 +79,7 @@ type KeysByValue = Map<string, Set<string | null>>;
 class Origins {
   private readonly given: KeysByValue = new Map();
   private readonly unwritten: KeysByValue = new Map();
-  /**
-   * The values that were read before any write of them to any key. An example is an initial value of 0 that all keys
-   * share.
-   */
+  /** The values that were read before being written to any key, such as an initial 0 that all keys share. */
   private readonly early = new Set<string>();
 
   written(key: string | null, value: unknown): void {
@@ -196,18 +192,14 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // Only a failed write rules its value out as the initial value. A failed cas does not: it may have failed because
-    // the register already held its new value.
+    // Only a failed write rules out an initial value. A cas may fail because the register already held its new value.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
   return failed;
 }
 
-/**
- * Infers the initial state of a history over several registers: if a transaction read a value before anyone wrote it,
- * that value is taken as the key's initial one.
- */
+/** Infers several registers' initial values: a value that a transaction read before anyone wrote it is initial. */
 function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   const origins = new Origins();
   const table = new Map<string, unknown>();

@@ -78,8 +78,7 @@ export class JsonLines implements Notation {
     if (this.spread) this.spread.push(text);
     if (this.spread || REMARK.test(text)) return [];
     if (this.empty && /^\s*[[{]+\s*$/.test(text)) {
-      // This line opens a JSON document that spans many lines, which `spread` collects. Put an empty line in place of
-      // each earlier line, so that line numbers still match the file.
+      // This line opens a multi-line JSON document. Pad `spread` with empty lines so that line numbers still match.
       this.spread = [...Array.from({ length: line - 1 }, () => ''), text];
       this.empty = false;
       return [];
@@ -153,8 +152,7 @@ export class JsonLines implements Notation {
         known: MODELS.join(', '),
       });
     }
-    // This record holds a whole history on one line of the file, so errors identify an event by its index instead of a
-    // line number.
+    // The whole history is on one line of the file, so errors name an event's index instead of a line number.
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;

@@ -59,7 +59,7 @@ const NAMES = new Map(
 );
 
 export const isRead = ({ f }: PorcupineRequest): boolean => f === 'get' || f === 'read';
-/** Go serializes an unused field as its zero value. */
+/** True for an empty or zero value, which is how Go serializes an unused field. */
 const isZero = (value: unknown): boolean => (value ?? '') === '' || value === 0;
 
 export function requestOf(input: unknown, place: PorcupinePlace): PorcupineRequest {
@@ -77,8 +77,7 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // Numeric operation codes are interpreted as in Porcupine's example. If that yields a read with a value, or a write
-  // without one, the file must number its operations differently.
+  // Assume Porcupine's example operation codes. A read with a value, or a write without one, shows that they differ.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -97,10 +96,7 @@ export interface Answer {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
-  /**
-   * Set only if the file's status text is not recognized, so that it could mean either a reply or a timeout. This is
-   * the status to use if it means a reply.
-   */
+  /** Set if the file's status text is unrecognized and may mean a reply or a timeout: the status if it is a reply. */
   readonly ifAnswered?: Status;
 }
 
@@ -124,10 +120,7 @@ interface Stated {
   readonly text: string;
   /** The parsed status; null if the field's value is not recognized. */
   readonly status: Status | null;
-  /**
-   * True if the status field holds a boolean. Some booleans are ambiguous, such as `ok: false` on a read; those are
-   * ignored if another field gives the status.
-   */
+  /** True for a boolean status. An ambiguous one, like `ok: false` on a read, is ignored if another field gives one. */
   readonly isFlag: boolean;
   readonly isError: boolean;
 }
@@ -139,8 +132,7 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Return null for two ambiguous cases: `ok: false` on a read, which could mean "not found" or "no reply", and a
-    // `found` field on a write.
+    // Two cases are ambiguous: `ok: false` on a read ("not found" or "no reply"), and a `found` field on a write.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -151,7 +143,7 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   return [{ text: inputExcerpt(`${name} ${text}`), status: understood(), isFlag, isError }];
 }
 
-/** Combines all status fields. An unrecognized one makes the outcome unknown. */
+/** Derives an operation's outcome from all its status fields. An unrecognized status makes the outcome unknown. */
 function outcomeOf(
   stated: readonly Stated[],
   reads: boolean,

@@ -26,7 +26,7 @@ export function isPorcupine(value: unknown): boolean {
 
 const OPERATION = ['clientid', 'input', 'call', 'output', 'return', 'metadata', ...STATUS_FIELDS];
 const EVENT = ['clientid', 'kind', 'value', 'id', 'metadata'];
-/** Maps an event kind to true for a return. Porcupine's `EventKind` is a bool, with false for a call. */
+/** Maps an event kind to true for a return and false for a call, like Porcupine's boolean `EventKind`. */
 const KINDS = new Map([
   ...['false', '0', 'call', 'callevent'].map((name) => [name, false] as const),
   ...['true', '1', 'return', 'returnevent'].map((name) => [name, true] as const),
@@ -127,8 +127,7 @@ export class PorcupineHistory {
     const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, from, to, callLine, line }, at) => {
       const { f, asked, type, answered } = translated[at]!;
-      // An operation of unknown outcome never ends. Any other without a return time had no effect, so it ends at its
-      // call.
+      // An operation of unknown outcome never ends. Any other with no return time had no effect and ends at its call.
       const end = type === 'info' ? null : (to ?? from);
       const about = {
         process: processes.take(client, from, end),
@@ -145,10 +144,7 @@ export class PorcupineHistory {
     return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
   }
 
-  /**
-   * Returns a copy of the history in which each unrecognized status is taken as a real reply instead of a timeout.
-   * Returns null if no status is ambiguous in that way.
-   */
+  /** Returns a copy that takes each unrecognized status as a real reply instead of a timeout. Null if there is none. */
   ifAnswered(): PorcupineHistory | null {
     if (!this.operations.some(({ answer }) => answer.ifAnswered)) return null;
     const other = new PorcupineHistory(new HistoryBuilder());
@@ -170,10 +166,7 @@ export class PorcupineHistory {
   }
 }
 
-/**
- * Translates a Porcupine request and its answer into an operation, for a key-value store whose values have no version
- * numbers.
- */
+/** Translates a Porcupine request and its answer into an operation on a key-value store without version numbers. */
 function asWritten({ request, answer: { status, value }, line }: Exchange): Translated {
   const { f } = request;
   const reads = isRead(request);
@@ -185,7 +178,10 @@ function asWritten({ request, answer: { status, value }, line }: Exchange): Tran
   return { f, asked, type, answered: reads && status === 'ok' ? value : asked };
 }
 
-/** Splits a client into several processes if its operations overlap or follow an unanswered one. */
+/**
+ * Splits a client into several sequential processes when its operations overlap, or continue after one that got no
+ * reply.
+ */
 class Processes {
   /**
    * For each client: how many Jepsen-style sequential processes its operations have been split into (`count`), and when

@@ -70,16 +70,10 @@ class Unfenced implements Notation {
 
 const unfenced = (text: string): string => text.replace(/^[ \t]*(?:```|~~~).*$/gm, '');
 
-/**
- * Matches text that begins like JSON. A bracket and a comma are not enough to tell, because lists in EDN (Jepsen's
- * format) may contain commas too.
- */
+/** Matches the start of JSON. A bracket and a comma are not enough, as Jepsen's EDN lists may contain commas too. */
 const JSON_BEGINS = /^\s*(?:\{\s*["}]|\[[\s[]*(?:\{\s*"|(?:[-\d.]+|"[^"]*")\s*,\s*["\d{[-]))/;
 
-/**
- * Recognises the start of a Jepsen log. It matches a Jepsen event, but also an ordinary log line (such as INFO or
- * WARN), because many of those may come before the first event.
- */
+/** Matches the start of a Jepsen log: an event, or an ordinary line (such as INFO), as those may precede the events. */
 const LOGGED =
   /^(?:[^\r\n]*\s:(?:invoke|info)\s|(?:[\d\s:.,T+-]{10,}\S*\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 

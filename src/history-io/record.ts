@@ -24,9 +24,9 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
 
 export interface ReadOptions {
   readonly name: string;
-  /** The file's format. Null means detect it from the start of the file. */
+  /** The file's format, or null to detect it from the start of the file. */
   readonly format: RecordFormat | null;
-  /** Null means use the model that the file names, or infer one from the operations. */
+  /** The data model to check against. If null, the model named in the file is used, or one is inferred. */
   readonly model: RecordedModel | null;
   /** Overrides the initial state of every history. Undefined means use the file's, or infer it. */
   readonly init?: unknown;

@@ -20,10 +20,7 @@ interface TimedEvent {
   readonly time: Micros;
 }
 
-/**
- * Serializes the run's histories for a file. In the EDN format, operations are converted to Jepsen transactions, unless
- * `updates` is true.
- */
+/** Serializes the run's histories. In EDN, operations become Jepsen transactions unless `updates` is true. */
 export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
   const histories = runHistories(seen);
   return writeHistories(
@@ -32,17 +29,11 @@ export function runText(seen: ObservedRun, format: WrittenFormat, updates = fals
   );
 }
 
-/**
- * Converts a history to Jepsen's transaction format. A history marked `unchecked` is left as it is, because it holds
- * operations on non-register data, which that format cannot express.
- */
+/** Converts a history to Jepsen's transaction format. That holds only registers, so an `unchecked` one is left as is. */
 const forJepsen = (history: TimedHistory): TimedHistory =>
   history.model === 'unchecked' ? history : asTransactions(history);
 
-/**
- * Converts to transactions that Elle can check directly: an update is a read plus a write, and the initial value
- * is nil.
- */
+/** Converts to transactions for Elle: an update becomes a read plus a write, and the initial value becomes nil. */
 function asTransactions(history: TimedHistory): TimedHistory {
   const events = history.events.map((event): RecordedEvent => {
     return { ...event, f: 'txn', key: null, value: stepsOf(event) };
@@ -55,19 +46,18 @@ function stepsOf({ type, f, key, value }: RecordedEvent): readonly unknown[] {
   const write = (made: unknown): unknown => ['w', key, made];
   if (f === 'read') return [read(type === 'ok' ? value : null)];
   if (f === 'write') return [write(value)];
-  // An update or cas becomes a read followed by a write. The value read is known only for a cas or a successful
-  // update.
+  // An update or CAS becomes a read and then a write. The value read is known only for a CAS or a successful update.
   const [seen, made] = Array.isArray(value) ? (value as readonly unknown[]) : [null, value];
   return [read(seen), write(made)];
 }
 
-/**
- * The fields of a simulation that are needed to export its history. The type is narrow so that simulation observers,
- * which lack a full `Simulation`, can export too.
- */
+/** The part of a simulation needed to export its history, so that observers without a full `Simulation` can export. */
 export type ObservedRun = Pick<Simulation, 'scenario' | 'run' | 'history'>;
 
-/** Omits unused services. If all are unused, returns one empty history so that the file is readable. */
+/**
+ * Returns the histories of the run's services, omitting empty ones. If all are empty, it keeps one, so that the
+ * exported file can still be read.
+ */
 export function runHistories(seen: ObservedRun): TimedHistory[] {
   const all = Object.entries(seen.scenario.services).flatMap(([service, settings]) =>
     historiesOf(seen, service, settings),
@@ -76,10 +66,7 @@ export function runHistories(seen: ObservedRun): TimedHistory[] {
   return used.length > 0 ? used : all.slice(0, 1);
 }
 
-/**
- * Splits a service's operations into two histories: one for the keys that are registers, and one for all other keys,
- * which is marked `unchecked`.
- */
+/** Splits a service's operations into two histories: one for register keys, and an `unchecked` one for all other keys. */
 function historiesOf(
   seen: ObservedRun,
   service: string,

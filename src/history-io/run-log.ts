@@ -68,8 +68,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // A replica may process the message later than it arrives. Remember the message, so that the `stepped` callback can
-    // change its end time to the time of processing.
+    // A replica may process the message after it arrives, so remember it for `stepped` to correct its end time.
     this.taken = flight.to >= 0 ? passage : null;
   }
 
@@ -82,10 +81,7 @@ export class RunLog implements Observer {
     this.end(flight, flight.death?.at ?? flight.dueAt);
   }
 
-  /**
-   * Called when a lost `packet` is retransmitted. Logs the lost packet as an entry of its own, while the `message` that
-   * it carried keeps its original entry.
-   */
+  /** Logs a lost `packet` that is retransmitted as an entry of its own. Its `message` keeps the original entry. */
   resent(packet: Flight, message: Flight): void {
     const passage = this.passagesById.get(message.id);
     if (!passage) return;

@@ -10,10 +10,7 @@ type Clock = ReadonlyMap<string, number>;
 
 interface LoggedEvent {
   readonly order: number;
-  /**
-   * The process on which the event occurred: a replica's index among all replicas of the run or, for a client, `-1 -
-   * clientIndex`.
-   */
+  /** The event's process: a replica's index among all replicas of the run, or `-1 - clientIndex` for a client. */
   readonly line: number;
   readonly text: string;
   /** Id of the message that the event sends (`sends`) or receives (`takes`). */

@@ -4,10 +4,7 @@
  */
 export type Status = 'ok' | 'fail' | 'absent' | 'mismatch' | 'unknown';
 
-/**
- * The words by which history files report each status. They include those used by the labs of the MIT course 6.5840
- * (ErrNoKey, ErrMaybe) and by Maelstrom (key-does-not-exist).
- */
+/** The words for each status in history files, including those of MIT 6.5840's labs (ErrMaybe) and Maelstrom. */
 const WORDS: readonly (readonly [Status, RegExp])[] = [
   ['ok', /^(|ok|success(ful)?|succeeded|committed|nil|null|none|noerror)$/],
   ['unknown', /timeout|timedout|deadline|^(err)?(maybe|unknown|indeterminate|info)$/],

@@ -14,8 +14,7 @@ export function writeHistories(histories: readonly TimedHistory[], format: Writt
   return histories
     .map((history) => {
       const events = `${ednEvents(history).join('\n')}\n`;
-      // Jepsen's EDN format has one event per line. If the file holds several histories, wrap each in square brackets
-      // to keep them apart.
+      // EDN has one event per line. Several histories in one file are each wrapped in brackets to keep them apart.
       return `${header(history)}\n${single ? events : `[\n${events}]\n`}`;
     })
     .join('');
@@ -63,7 +62,7 @@ function ednEvents(history: TimedHistory): string[] {
   });
 }
 
-/** Elle expects transaction steps to be named by keywords. */
+/** Formats the event's value as EDN. Each transaction step starts with a keyword, such as `:r`, as Elle expects. */
 function ednValue({ f, value }: RecordedEvent): string {
   if (f !== 'txn' || !isTransaction(value)) return edn(value);
   const steps = value.map(([step, key, of]) => `[:${String(step)} ${edn(key)} ${edn(of)}]`);

@@ -54,7 +54,7 @@ export function exactMoment(micros: number): string {
   return `${(micros / 1_000_000).toFixed(2)}\u00a0s`;
 }
 
-/** A speed factor: 1/25, 1/4, 1x, 10x. */
+/** Formats a playback speed, e.g. 1/25, 1/4, 1x or 10x. */
 export function factor(value: number): string {
   return value < 1
     ? `1/${Math.round(1 / value)}`

@@ -4,7 +4,6 @@ import type { Point } from './geometry.ts';
 
 export interface CableCurve {
   readonly fibre: string;
-  /** Host ids of the two ends. */
   readonly a: string;
   readonly b: string;
   readonly points: readonly Point[];
@@ -71,10 +70,7 @@ export const perMilleAt = (curve: CableCurve, index: number, fraction: number): 
   return curve.length === 0 ? 0 : ((start + (end - start) * fraction) / curve.length) * 1000;
 };
 
-/**
- * Finds the point on the cable that is nearest to `p`. Returns its position in thousandths of the cable's length
- * (`where`), and its distance to `p`.
- */
+/** The cable's nearest point to `p`: its position (`where`) in thousandths of the cable, and its distance to `p`. */
 export const nearestPlace = (
   curve: CableCurve,
   p: Point,

@@ -32,7 +32,7 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
   });
 }
 
-/** Cables shorter than this many drawing units join the hosts of one city. */
+/** A cable shorter than this many drawing units is taken to connect hosts within one city. */
 const LONG_CABLE = 4;
 
 /** Counts the inter-city cables whose midpoint, where a scripted cut is drawn, lies under `rect`. */
@@ -59,10 +59,7 @@ export function buriedShare(
   return [...overlays, ...others].reduce((sum, one) => sum + sharedArea(rect, one), outside) / area;
 }
 
-/**
- * Penalties for scoring a label's candidate positions; the lowest total wins. For scale, each step down the list of
- * preferred positions adds only 1.
- */
+/** Penalties for a label's candidate positions; the lowest total wins. A step down the preference list costs only 1. */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */
 const ROUNDS = 4;

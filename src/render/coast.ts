@@ -17,10 +17,7 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
   return points;
 };
 
-/**
- * Smooths an open polyline with Chaikin's corner-cutting algorithm. `smoothed` treats its input as a closed ring, so
- * each round drops the two points on the closing segment.
- */
+/** Smooths an open polyline (Chaikin's algorithm). `smoothed` assumes a ring, so drop the closing segment's points. */
 export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
   let points = [...line];
   for (let round = 0; round < rounds; round += 1) points = smoothed(points, 1).slice(0, -2);
@@ -62,20 +59,14 @@ export const thinned = (ring: readonly Point[], gap: number): Point[] => {
   return kept;
 };
 
-/**
- * The land on the map, stored as horizontal rows with the x positions at which each row crosses the coast. This makes
- * it fast to test whether a point is on land.
- */
+/** The map's land as horizontal rows of x positions where the coast crosses, for fast point-on-land tests. */
 export interface LandRows {
   readonly step: number;
   /** For each row, the ascending x positions where its centre line enters and leaves land. */
   readonly borders: readonly (readonly number[])[];
 }
 
-/**
- * Builds horizontal scanlines, `step` pixels apart, that record where land starts and ends. `rings` are the coastline
- * polygons, which must not overlap.
- */
+/** Builds scanlines, `step` pixels apart, of where land starts and ends. The coastline `rings` must not overlap. */
 export const landRows = (
   rings: readonly (readonly Point[])[],
   height: number,
@@ -98,10 +89,7 @@ export const landRows = (
   return { step, borders };
 };
 
-/**
- * True if a point is on land. `borders` holds the x positions at which the coast crosses each horizontal row, so the
- * result is accurate to one row's height (`step`).
- */
+/** True if a point is on land, judged by where the coast crosses its row. Accurate to one row's height (`step`). */
 export const onLand = ({ step, borders }: LandRows, p: Point): boolean => {
   const row = borders[Math.floor(p.y / step)] ?? [];
   return row.filter((x) => x < p.x).length % 2 === 1;

@@ -14,10 +14,7 @@ export interface CrowdSpots {
 
 /** All client symbols are drawn smaller if any node has more background clients than this. */
 const FEW = 8;
-/**
- * With more background clients than this, their map symbols are drawn even smaller on phone screens, so that they do
- * not cover neighbouring cities.
- */
+/** With more background clients than this, phones draw them even smaller, so as not to cover neighbouring cities. */
 const MANY = 100;
 /** Distance between neighbouring client symbols, in multiples of their radius. */
 const PITCH = 2.55;
@@ -29,9 +26,7 @@ const LATTICE: readonly Point[] = Array.from({ length: (2 * RINGS + 1) ** 2 }, (
   return { x: column + (row % 2 === 0 ? 0 : 0.5), y: (row * Math.sqrt(3)) / 2 };
 }).toSorted((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
 
-/**
- * Places background clients' symbols near their nodes, avoiding value labels and `taken`. `counts` is clients per node.
- */
+/** Places background clients' symbols near their nodes, avoiding labels and `taken`. `counts` is clients per node. */
 export function crowdSpots(
   layout: MapLayout,
   counts: ReadonlyMap<string, number>,

@@ -9,10 +9,7 @@ export interface Marker {
   readonly rect: Rect;
   /** True for a replica's value label, which can move to another side of its node if it does not fit. */
   readonly movable?: boolean;
-  /**
-   * True if this marker is a point on a cable. Cables, unlike other markers, may pass under the controls that overlay
-   * the map.
-   */
+  /** True for a point on a cable. Unlike other markers, cables may pass under the controls that overlay the map. */
   readonly passes?: boolean;
 }
 
@@ -24,15 +21,9 @@ export interface MapFit {
 
 /** The smallest scale factor to which the network may shrink so that value labels keep their default positions. */
 const LEAST_FOR_SIGNS = 0.55;
-/**
- * Scale factors by which to shrink the drawn network, tried in order until no control that overlays the map covers a
- * marker.
- */
+/** Factors by which to shrink the drawn network, tried in order until no overlaid control covers a marker. */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
-/**
- * Positions to try for the network inside the map's spare space, along one axis: 0 and 1 are the two edges, and 0.5 is
- * the centre, which is tried first.
- */
+/** Positions to try for the network in the map's spare space, along one axis: 0 and 1 are the edges, 0.5 the centre. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
 const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
   (a, b) => Math.hypot(a.x - 0.5, a.y - 0.5) - Math.hypot(b.x - 0.5, b.y - 0.5),

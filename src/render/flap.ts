@@ -1,15 +1,9 @@
-/**
- * Splits a replica's value into pieces for its map label, which looks like a split-flap departure board. Each piece is
- * one digit or a unit word.
- */
+/** Splits a replica's value into digits and unit words for its map label, which looks like a split-flap board. */
 import { textWidth } from './text-width.ts';
 
 export interface Piece {
   readonly text: string;
-  /**
-   * A value is drawn in a row of equally wide character cells. `at` is the index of the first cell that this piece
-   * occupies, and `cells` is how many it spans.
-   */
+  /** A value is drawn in a row of equal character cells. This piece starts at cell `at` and spans `cells` of them. */
   readonly at: number;
   readonly cells: number;
   readonly isWord: boolean;

@@ -56,7 +56,7 @@ export const distanceToRect = (p: Point, r: Rect): number =>
 const turn = (a: Point, b: Point, c: Point): number =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
-/** Where segment pq crosses ab, as a fraction of ab, or null. Segments are half-open, so a shared vertex counts once. */
+/** Where segment pq crosses ab, as a fraction of ab, or null. Segments are half-open, so shared ends count once. */
 export const segmentCrossing = (p: Point, q: Point, a: Point, b: Point): number | null => {
   const fromA = turn(p, q, a);
   const fromB = turn(p, q, b);

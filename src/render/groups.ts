@@ -32,7 +32,7 @@ export const connectedComponents = (
   return found;
 };
 
-/** Gives each connected component a name and a fill pattern, for previewing a cut. The largest is plain. */
+/** Gives each connected component a name and a fill pattern, for previewing a cut. The largest gets a plain fill. */
 export const defaultGroups = (
   parts: readonly (readonly string[])[],
   nameOf: (host: string) => string,
@@ -46,10 +46,7 @@ export const defaultGroups = (
   }));
 };
 
-/**
- * Adds each map node that has no replica, such as a junction, to the side of the partition that it is still connected
- * to.
- */
+/** Adds each map node without a replica, such as a junction, to the partition side that it is still connected to. */
 export const withJunctions = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   nodes: readonly string[],

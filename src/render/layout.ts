@@ -51,7 +51,7 @@ export interface SignBox {
   readonly bandHeight: number;
   readonly nameSize: number;
   readonly valueSize: number;
-  /** Width of one character cell of the split-flap display. */
+  /** The width of one character cell in the label's value, which is drawn like a split-flap departure board. */
   readonly cell: number;
   readonly stem: readonly [Point, Point];
   /** Bounds of the badge that marks the leader; a square if only its flag icon fits. */
@@ -108,16 +108,10 @@ export interface MapLayout extends ViewportSize {
 }
 
 const PHONE_UNIT = 13.8;
-/**
- * Minimum size in pixels of the map's drawing unit when presenter view shows several maps at once. It keeps values
- * legible from the back of a room.
- */
+/** Minimum drawing unit in pixels when presenter view shows several maps, so that values are legible across a room. */
 const PART_UNIT = 17;
 
-/**
- * Whether the map is drawn at the larger size of presenter view: false if not, true if so, and `part` if it shares that
- * view with other maps.
- */
+/** True if the map is drawn at presenter view's larger size, or `part` if it shares that view with other maps. */
 export type PresenterScale = boolean | 'part';
 
 /** A label's font size in pixels, given its `usual` size in drawing units. Presenter view uses a larger one. */
@@ -268,8 +262,7 @@ function arrange(
   }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
 ) {
   const gap = kind === 'phone' ? 4 : 8;
-  // Presenter view enlarges the labels if the map is wide, or is one of several maps on screen ('part'). On a single
-  // small map, larger labels would not fit.
+  // Presenter view enlarges labels on a wide map or one of several maps ('part'). A single small map has no room.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
   const spotted = texts.flatMap((text) => {
@@ -308,8 +301,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Each label is also a button, and assistive tools click its centre. Find the labels whose centre is covered by
-  // another host's node.
+  // Find the labels whose centre is covered by another host's node, because assistive tools click a label there.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>

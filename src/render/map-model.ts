@@ -17,28 +17,19 @@ export interface SignModel {
   /** `leads` is the text of the leader badge; `tagRoom` is the longest such text, for which space is reserved. */
   readonly leads?: string;
   readonly tagRoom?: string;
-  /** The replicas of one site that share this value label, each with a status light. Undefined for a single replica. */
+  /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
   readonly copies?: readonly SignModel[];
-  /**
-   * Sample text used only to compute the label's width. It is set when `value` is a word such as "differ" instead of an
-   * amount.
-   */
+  /** Sample text that only sets the label's width. Used when `value` is a word such as "differ", not an amount. */
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
-  /**
-   * A short caption that says what the replica's value is, or whose it is. If set, the label shows it in place of the
-   * value's age.
-   */
+  /** A short caption that says what the replica's value is, or whose. If set, it is shown instead of the value's age. */
   readonly note?: string;
-  /** Lines at the bottom with the replica's role and lag. `room` is the longest such line, for which space is reserved. */
+  /** The label's bottom lines, which show the replica's role and lag. Space is reserved for the longest one (`room`). */
   readonly status?: StatusLines & {
     /** A one-line version of the status, for a map with many labels. */
     readonly brief?: StatusLines;
-    /**
-     * The priority of this status. When several replicas share one map label, the label shows the status with the
-     * highest rank.
-     */
+    /** The priority of this status. A map label shared by several replicas shows the status with the highest rank. */
     readonly rank: number;
     /** The follower's replication lag as a gauge level from 0 to 1. Absent if it is not behind. */
     readonly lag?: number;
@@ -64,7 +55,7 @@ export interface CableModel {
   readonly fibre: string;
   readonly name: string;
   readonly state: 'normal' | 'asked' | 'cut';
-  /** Position of the cut, in per mille from end a. */
+  /** Position of the cut, in thousandths of the cable's length from end `a`. */
   readonly where: number;
   readonly label: string;
   /** The faults injected on this link, as keywords for CSS. */
@@ -111,7 +102,7 @@ export interface DotModel {
   readonly heading: 1 | -1;
   readonly died: boolean;
   readonly label: string | null;
-  /** The protocol's name for the message. Undefined if names are not shown. */
+  /** The protocol's name for the message. Undefined if the map does not show message names. */
   readonly name?: string;
 }
 

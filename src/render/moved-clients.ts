@@ -2,10 +2,7 @@ import { distance, distanceToRect, holds } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
-/**
- * `FAR` is how far from its new node a moved client is drawn. `CLEAR` is the free space that it needs around it. Both
- * are in the map's drawing units.
- */
+/** In drawing units: a moved client's distance from its new node (`FAR`) and the free space that it needs (`CLEAR`). */
 const FAR = 2.1;
 const CLEAR = 1.1;
 const DIRECTIONS = 16;
@@ -44,8 +41,7 @@ export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, s
     );
     settled.push({ client: spot.client, foot, pin: best });
   }
-  // Keep the clients in their original order. React keys depend on it, and so do the lines that connect each client on
-  // the map to its panel.
+  // Keep the clients' original order: React keys and the lines from each client to its panel depend on it.
   return {
     ...layout,
     people: layout.people.map(({ client }) => settled.find((spot) => spot.client === client)!),

@@ -1,4 +1,6 @@
-/** Paints messages on a canvas, without DOM access. A message's shape shows its kind, its size its importance. */
+/**
+ * Paints messages on a canvas, without DOM access. A message's shape shows its kind and its size shows its importance.
+ */
 import { pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
@@ -105,10 +107,7 @@ const REQUEST = [
   [-1, 0.8],
 ] as const;
 
-/**
- * Starts a canvas path in the shape of a message's marker. It uses no canvas transforms, which would be too slow for a
- * frame with thousands of messages.
- */
+/** Starts a canvas path for a message's marker. It avoids canvas transforms, too slow for thousands of messages. */
 const trace = (ctx: PaintContext, shape: DotModel['shape'], at: Place, r: number): void => {
   const { x, y } = at;
   ctx.beginPath();
@@ -253,10 +252,7 @@ interface Label {
   readonly isName?: boolean;
 }
 
-/**
- * Paints a message's label and adds its bounds to `taken`, the space already in use. A label that only names a protocol
- * message (`isName`) is skipped if it would overlap anything.
- */
+/** Paints a message's label and adds its bounds to `taken`. A mere protocol name (`isName`) is skipped on overlap. */
 const paintLabel = (
   ctx: PaintContext,
   layout: MapLayout,

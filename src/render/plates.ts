@@ -19,9 +19,9 @@ import { textWidth } from './text-width.ts';
 export interface PlacedChip {
   readonly chip: ChipModel;
   readonly rect: Rect;
-  /** Text on what this partition side can do. Null if it does not fit, in which case the caption shows it. */
+  /** Says what this side of the partition can do. Null if the text does not fit, in which case the caption shows it. */
   readonly statement: string | null;
-  /** Where the replica count is drawn in the label of this side of the partition. Null if the count is left out. */
+  /** Where the replica count is drawn within the label. Null if the count is left out. */
   readonly copies: ChipForm['copies'];
   /** True if the label did not fit near its own partition side, and so may seem to describe another. */
   readonly astray: boolean;
@@ -75,10 +75,7 @@ const FORMS: readonly ChipForm[] = [
   { copies: 'beside', states: null },
 ];
 
-/**
- * Returns the layouts to try for the label of one side of a partition. If the label has no status text, the layouts
- * leave out the line for it.
- */
+/** The layouts to try for the label of a partition's side. They omit the status line if the label has no status. */
 const formsOf = ({ room }: ChipModel): readonly ChipForm[] =>
   room.full === ''
     ? FORMS.map(({ copies }) => ({ copies: copies ?? 'beside', states: null }))
@@ -116,10 +113,7 @@ const counterSize = (
   height: Math.ceil(Math.max(1.8 * layout.unit, 1.5 * counterType(layout))),
 });
 
-/**
- * The cost of placing the label of a partition's side on land, which makes labels prefer the sea. A spot on land is
- * rated as if it were this many pixels further away.
- */
+/** Makes the labels of partition sides prefer the sea: a spot on land counts as this many pixels further away. */
 const ON_LAND = 400;
 
 export const middleOf = (points: readonly Point[]): Point => ({
@@ -134,10 +128,7 @@ interface FoundForm {
   readonly rect: Rect;
 }
 
-/**
- * Splits the positions of hosts and their value labels into those on one side of a partition (`own`), which is given by
- * `hosts`, and all the others (`foreign`).
- */
+/** Splits the positions of hosts and their labels into this partition side's (`own`) and the rest (`foreign`). */
 const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'own' | 'foreign'> => {
   const boards = layout.signs.map(({ host, rect }) => [host, centreOf(rect)] as const);
   const points = [...Object.entries(layout.nodes), ...boards];
@@ -152,10 +143,7 @@ const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
 /** On phones, the maximum distance in drawing units from a partition side to its label. */
 const CHIP_REACH = 4;
 
-/**
- * The label of a partition side is shifted away from the other sides. The shift is this fraction of the distance
- * between its own side and the centre of the others.
- */
+/** A partition side's label is shifted away from the other sides by this fraction of its distance from their centre. */
 const LEAN = 0.2;
 
 /** Places a partition side's label near that side, trying ever smaller layouts, or else anywhere it fits. */
@@ -200,28 +188,21 @@ const placeChip = (
   if (!found) return unnamed.slice(0, 1);
   const { form, rect } = found;
   const statement = (form.states && chip.statement?.[form.states]) ?? null;
-  // The label's position was chosen so that its longest possible text would fit. Keep that position, but reduce the
-  // height to fit the current text.
+  // Keep the label's position, which was chosen for its longest text, but reduce its height to fit the current text.
   const now: ChipForm =
     statement === null ? { copies: form.copies ?? 'behind', states: null } : form;
   const { height } = chipSize(layout, chip, now);
   return [{ chip, rect: { ...rect, height }, statement, copies: now.copies, astray }];
 };
 
-/**
- * True if the labels of two sides of a partition are swapped, e.g. the label of the northern side lies south of the
- * other label.
- */
+/** True if two partition sides' labels are swapped, e.g. the northern side's label lies south of the other. */
 const crossed = (layout: MapLayout, a: PlacedChip, b: PlacedChip): boolean => {
   const [from, to] = [placeOf(layout, a.chip), placeOf(layout, b.chip)];
   const [x, y] = [to.x - from.x, to.y - from.y];
   return Math.abs(y) > Math.abs(x) ? y * (b.rect.y - a.rect.y) < 0 : x * (b.rect.x - a.rect.x) < 0;
 };
 
-/**
- * Each side of a partition has a label with a full and a brief wording. If any label had to use the brief one, this
- * switches all labels to it, so that they match.
- */
+/** If the label of any side of the partition needed its brief wording, makes all labels brief so that they match. */
 const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
   chips.some(({ chip, statement }) => statement && statement !== chip.statement?.full)
     ? chips.map((placed) => ({
@@ -230,7 +211,7 @@ const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
       }))
     : chips;
 
-/** Maximum distance in drawing units from the quorum counter to its host, so that it is clear whose it is. */
+/** Maximum distance in drawing units from the quorum counter to its host, so that it clearly belongs to that host. */
 const COUNTER_REACH = 6;
 
 /**
@@ -278,10 +259,7 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /**
-   * Places the labels of the partition's sides, trying them in forward and in reverse order, because the label placed
-   * first may take the only spot that suits another.
-   */
+  /** Places the partition sides' labels, trying both orders, since the first may take another's only spot. */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -297,8 +275,7 @@ export const placePlates = (
     if (isClear(first) && (layout.kind !== 'phone' || model.chips.length < 2)) return first;
     const best = better(first, place(counterFirst, model.chips.toReversed()));
     if (isClear(best)) return best;
-    // The full labels do not all fit. Try again with short labels, because a short label beside its side of the
-    // partition is better than a full one far away.
+    // Full labels do not all fit. Try short ones: a short label near its partition side beats a full one far away.
     return [model.chips, model.chips.toReversed()]
       .map((order) => place(counterFirst, order, true))
       .reduce(better, best);
@@ -315,13 +292,10 @@ export const placePlates = (
   return isNear(other.counter) && !costs ? other : { chips: usual.chips, counter: null };
 };
 
-/** Pixels between the pointer and the cut preview bubble above it. */
+/** Pixels between the pointer and the bubble above it that previews a cut. */
 const ABOVE = { mouse: 30, finger: 56 } as const;
 
-/**
- * Returns the top left corner of the tooltip that previews what cutting a link would do. It goes above the pointer,
- * unless another position covers less of the map.
- */
+/** The top left corner of the tooltip that previews a cut: above the pointer, unless another spot hides less map. */
 export const bubbleCorner = (
   layout: MapLayout,
   size: ViewportSize,

@@ -14,10 +14,7 @@ export interface ProofBar {
 }
 
 export interface ProofArrow {
-  /**
-   * The arrow says that operation `from` must come before operation `to`. Both are indices into the diagram's bars, of
-   * which there is one per operation.
-   */
+  /** The arrow says that operation `from` must come before `to`. Both are indices into the diagram's operation bars. */
   readonly from: number;
   readonly to: number;
   readonly half: 'after' | 'before';
@@ -77,7 +74,7 @@ const GUTTER = 1.9;
 /** Spacing between parallel arrows, in em. */
 const TRACK_GAP = 1.6;
 
-/** `size` is the font size in pixels. */
+/** Lays out the diagram of a violation's proof. `size` is the font size in pixels. */
 export function layOutProof(shape: ProofShape, width: number, size: number): ProofLayout {
   const tracks = { after: tracksOf(shape, 'after'), before: tracksOf(shape, 'before') };
   const gutter = (half: ProofArrow['half']): number =>

@@ -1,9 +1,6 @@
 /** Geometry of the space-time diagram: one row per replica or client, with idle time collapsed. */
 
-/**
- * An interval of the time axis, in microseconds. `width` is the length of time that it takes up when drawn: less than
- * `to - from` if the interval is collapsed.
- */
+/** An interval of the time axis, in microseconds. `width` is its drawn length, less than `to - from` if collapsed. */
 export interface AxisStretch {
   readonly from: number;
   readonly to: number;
@@ -18,10 +15,7 @@ export interface TimeScale {
   readonly ticks: readonly { readonly x: number; readonly time: number }[];
   /** Interval between ticks, in microseconds. */
   readonly step: number;
-  /**
-   * The idle periods that are collapsed on the time axis. Each has its x range on screen and the simulated time that it
-   * stands for (`lasts`).
-   */
+  /** The idle periods collapsed on the time axis, each with its x range and its simulated duration (`lasts`). */
   readonly folds: readonly { readonly x1: number; readonly x2: number; readonly lasts: number }[];
 }
 
@@ -167,9 +161,7 @@ const [DEAD_FIRST, DEAD_LAST] = [0.2, 0.8];
 /** A message dropped at the receiver ends this many pixels short of the receiver's row. */
 export const BEFORE_LINE = 9;
 
-/**
- * A message's line from row `y1` to row `y2`. `cutY` is where a partition dropped it; `until` is the latest time shown.
- */
+/** A message's line from row `y1` to `y2`. `cutY` is where a partition dropped it; `until` is the last time shown. */
 export function slantOf(
   message: MessagePath,
   scale: TimeScale,

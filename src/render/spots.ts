@@ -55,10 +55,7 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Penalty for a position on land, expressed as pixels of extra distance. */
   readonly onLand: number;
-  /**
-   * Makes labels prefer the sea in the west. Each pixel that a position lies further east counts as this many pixels of
-   * extra distance.
-   */
+  /** Biases labels towards the sea in the west: each pixel further east adds this many pixels to the distance. */
   readonly westward: number;
 }
 
@@ -70,8 +67,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
   const obstacles = request.avoid.map((rect) => grown(rect, layout.gap));
   const open: { rect: Rect; cost: number }[] = [];
   const step = STEP * layout.unit;
-  // The label of one side of a partition may be up to one grid step nearer to another side's nodes than to its own, so
-  // that it can sit midway between the two.
+  // A side's label may be up to one grid step nearer to another side than to its own, so that it can sit midway.
   const tolerance = step;
   for (let y = margin; y + height <= layout.height - margin; y += step) {
     for (let x = margin; x + width <= layout.width - margin; x += step) {
@@ -79,8 +75,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
       if (obstacles.some((obstacle) => overlaps(obstacle, rect))) continue;
       const centre = centreOf(rect);
       const far = reach(request.own, rect);
-      // Skip a position that is too far from its own side of the partition, or nearer to another side's nodes, where
-      // the label would seem to describe that other side.
+      // Skip a position that is too far from its own partition side, or so near another that it seems to label it.
       if (far > within || reach(request.foreign, rect) < far - tolerance) continue;
       open.push({ rect, cost: distance(request.near, centre) + x * request.westward });
     }

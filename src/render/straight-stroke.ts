@@ -12,10 +12,7 @@ export interface StraightStroke {
   readonly marks: readonly CableCutMark[];
 }
 
-/**
- * The points along each cable at which to try crossing it with a straight cut, in thousandths of the cable's length,
- * starting from the middle.
- */
+/** Where to try crossing each cable with a straight cut, in thousandths of its length, starting from the middle. */
 const CANDIDATES = [500, 420, 580, 340, 660, 260, 740, 180, 820];
 
 type Line = readonly [Point, Point];
@@ -54,7 +51,9 @@ const candidateLines = (wanted: readonly CableCurve[], overshoot: number): Line[
   );
 };
 
-/** Scores a cut line: higher if it is far from all nodes and crosses cables far from their ends. */
+/**
+ * Scores a straight line drawn to cut links: higher if it is far from all nodes and crosses links far from their ends.
+ */
 const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly Point[]): number =>
   Math.min(
     ...nodes.map((node) => nearestOnSegment(node, line[0], line[1]).distance),

@@ -10,13 +10,10 @@ export interface CableCutMark {
   readonly where: number;
 }
 
-/**
- * How close, in pixels, the end of a drawn line must be to a link to snap to it (`SNAP`), or to the line's own start to
- * close a loop (`CLOSING`).
- */
+/** Distance in pixels within which a drawn line's end snaps to a link (`SNAP`) or to the line's start (`CLOSING`). */
 export const SNAP = { mouse: 12, finger: 22 } as const;
 const CLOSING = { mouse: 18, finger: 30 } as const;
-/** Minimum distance of a cut from a node, in per mille, so that both severed ends are visible. */
+/** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
 const END_AIR = 70;
 
 export type PointerKind = keyof typeof SNAP;
@@ -24,10 +21,7 @@ export type PointerKind = keyof typeof SNAP;
 const inner = (where: number): number =>
   Math.round(Math.min(1000 - END_AIR, Math.max(END_AIR, where)));
 
-/**
- * Returns the points where the drawn `line` crosses a link, in the order drawn. Each is a position along the link, from
- * 0 to 1000.
- */
+/** Returns where the drawn `line` crosses a link, in drawing order, as positions along the link from 0 to 1000. */
 export const crossings = (line: readonly Point[], cable: CableCurve): number[] => {
   const found: number[] = [];
   for (let i = 0; i + 1 < line.length; i += 1) {
@@ -94,7 +88,7 @@ const snapped = (
   return null;
 };
 
-/** The cuts that a line makes in the intact cables `whole`. A line that ends near a cable also cuts it. */
+/** Returns the cuts that a drawn line makes in the uncut cables (`whole`). A line that ends near a cable also cuts it. */
 export const strokeCuts = (
   line: readonly Point[],
   whole: readonly CableCurve[],

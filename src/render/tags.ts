@@ -6,25 +6,16 @@ import type { Rect } from './geometry.ts';
 import type { SignBox, ViewportSize } from './layout.ts';
 
 const AIR = 3;
-/**
- * The first this many candidate positions for a badge are directly beside the replica's label. They are preferred to
- * the later ones, which are further away.
- */
+/** The number of a badge's candidate positions, listed first and preferred, that are beside the replica's label. */
 const TOUCHING = 12;
 
-/**
- * Returns the best position for a badge beside `sign`, a replica's value label. `isFree` is true if it covers
- * nothing but cables.
- */
+/** Finds the best spot for a badge beside a replica's value label (`sign`). `isFree` means it covers at most cables. */
 export function tagSpot(
   sign: Rect,
   { width, height }: ViewportSize,
   around: Surroundings,
   taken: readonly Rect[],
-  /**
-   * If there is no free position next to the replica's value label, the badge may move up to this far sideways to get
-   * past a node.
-   */
+  /** How far sideways the badge may move to get past a node, if there is no free spot beside the value label. */
   reach = 0,
 ): { readonly rect: Rect; readonly isFree: boolean } {
   const [right, bottom] = [sign.x + sign.width, sign.y + sign.height];
@@ -56,10 +47,7 @@ export function tagSpot(
   return spots.reduce((best, spot) => (spot.cost < best.cost ? spot : best));
 }
 
-/**
- * Returns a small square at the centre of the button that spans a replica's node and value label. Assistive tools click
- * a button at its centre, so nothing may cover this square.
- */
+/** A small square at the centre of a replica's map button. Assistive tools click there, so nothing may cover it. */
 export function buttonCentre({ rect, stem: [node] }: Omit<SignBox, 'flag'>, unit: number): Rect {
   const middle = (from: number, length: number, at: number): number =>
     (Math.min(from - 5, at - 0.9 * unit) + Math.max(from + length + 5, at + 0.9 * unit)) / 2;

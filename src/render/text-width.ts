@@ -24,10 +24,7 @@ const hundredths = (character: string): number => {
   return /\p{M}/u.test(character) ? 0 : DEVANAGARI_LETTER;
 };
 
-/**
- * How many times wider the page's actual font is than the character widths in the `LATIN_BOLD` table; never below 1. It
- * is a global because the page has only one font.
- */
+/** How many times wider the page's font is than the `LATIN_BOLD` widths (at least 1). Global, as there is one font. */
 let wider = 1;
 
 const tableWidth = (text: string, size: number): number => {
@@ -40,17 +37,11 @@ const tableWidth = (text: string, size: number): number => {
 export const textWidth = (text: string, size: number, weight: 400 | 700 = 700): number =>
   tableWidth(text, size) * wider * (weight === 700 ? 1 : REGULAR_TO_BOLD);
 
-/**
- * Sample labels, measured to find how much wider text is in the device's font than the built-in table of character
- * widths (`LATIN_BOLD`) predicts.
- */
+/** Sample labels for measuring how much wider the device's font is than the width table `LATIN_BOLD` predicts. */
 const SAMPLES = ['Nariman Point', '2 of 5 replicas', '\u20b9500', 'answers alone'];
 const SAMPLE_SIZE = 100;
 
-/**
- * Calibrates width estimates to the device's font and returns the ratio. `measured` gives a text's width in bold 100
- * px.
- */
+/** Calibrates width estimates to the device's font and returns the ratio. `measured` gives widths in bold 100 px. */
 export const fitTo = (measured: (text: string) => number): number => {
   wider = SAMPLES.reduce((most, text) => {
     const ratio = measured(text) / tableWidth(text, SAMPLE_SIZE);

@@ -1,7 +1,4 @@
-/**
- * The map's zoom and pan: point `p` appears at `k * p + (x, y)`. Offsets are viewport fractions, so they survive a
- * resize.
- */
+/** The map's zoom and pan: point `p` appears at `k * p + (x, y)`. Offsets are viewport fractions, to survive a resize. */
 import type { Point } from './geometry.ts';
 
 export interface MapViewTransform {

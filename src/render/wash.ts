@@ -11,20 +11,17 @@ export interface WashGroup {
   readonly pattern: 1 | 2 | 3;
 }
 
-/**
- * The part of one landmass that is shaded as belonging to one side of a network partition. It must be clipped to that
- * landmass when drawn.
- */
+/** The area of one landmass that is shaded for one side of a partition. It must be drawn clipped to that landmass. */
 interface WashArea {
   readonly land: string;
   readonly pattern: 1 | 2 | 3;
-  /** Closed rings, or null for the whole landmass. */
+  /** The outlines (closed polygons) of the shaded area, or null if the whole landmass is shaded. */
   readonly area: readonly (readonly Point[])[] | null;
 }
 
 export interface Washes {
   readonly areas: readonly WashArea[];
-  /** Borders between sides. Must be drawn clipped to their landmass. */
+  /** The borders between the sides of a partition. They must be drawn clipped to their landmass. */
   readonly seams: readonly {
     readonly land: string;
     readonly lines: readonly (readonly Point[])[];

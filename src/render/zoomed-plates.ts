@@ -5,10 +5,7 @@ import { middleOf } from './plates.ts';
 import type { PlacedChip, Plates } from './plates.ts';
 import { freeSpot, landOf, obstaclesOf, onCable } from './spots.ts';
 
-/**
- * The cost added to a label position that is on land rather than on the sea. It is lower than for the unzoomed map,
- * because a zoomed map may show little sea.
- */
+/** Cost of placing a label on land. It is lower than on the unzoomed map, since a zoomed map may show little sea. */
 const ON_LAND = 120;
 
 /**
@@ -72,10 +69,7 @@ const closelySampled = (layout: MapLayout): MapLayout => ({
 
 type Settle = (rect: Rect, own: readonly Point[], foreign: readonly Point[]) => Rect | null;
 
-/**
- * Returns a function that positions one label per call on the zoomed map, avoiding the labels placed before it. A label
- * keeps its current position if it still fits there.
- */
+/** Returns a function that places one label per call on the zoomed map, moving it only if it does not fit where it is. */
 const settler = (
   shown: MapLayout,
   leaders: readonly string[],
@@ -106,10 +100,7 @@ const settler = (
   };
 };
 
-/**
- * Finds new positions for the partition labels after a zoom or pan, avoiding the `reserved` areas. The label of a side
- * that is now off screen is dropped.
- */
+/** Repositions the partition labels after a zoom or pan, avoiding `reserved` areas. Off-screen sides lose their label. */
 export const settledPlates = (
   layout: MapLayout,
   { chips, counter }: Plates,

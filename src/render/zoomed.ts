@@ -69,7 +69,7 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
 /** Smoothing passes that remove grid artefacts from the outlines of the partition sides' shaded areas. */
 const ROUNDS = 2;
 
-/** Applies a zoom and pan to the partition sides' shaded areas. `closer` is the zoomed layout. */
+/** Applies a zoom and pan to the shaded areas that mark the sides of a partition. `closer` is the zoomed layout. */
 export const zoomedWashes = (washes: Washes, view: MapViewTransform, closer: MapLayout): Washes => {
   if (isWholeMap(view)) return washes;
   const seen = (p: Point): Point => seenAt(view, closer, p);
@@ -87,10 +87,7 @@ export const zoomedWashes = (washes: Washes, view: MapViewTransform, closer: Map
   };
 };
 
-/**
- * The space in pixels that a button drawn on a cable needs around its centre: `x` to the left and right, `y` above and
- * below.
- */
+/** The space in pixels that a button on a cable needs around its centre: `x` to each side, `y` above and below. */
 const ACTION_ROOM = { x: 90, y: 30 };
 
 /** Returns the visible position (per mille) nearest a cable's middle, preferring one with room for a button. */

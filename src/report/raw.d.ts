@@ -1,4 +1,3 @@
-/** Vite imports a file with this suffix as its text. */
 declare module '*.css?raw' {
   const text: string;
   export default text;

@@ -9,7 +9,7 @@ export interface ReportElement {
   readonly counts?: readonly number[];
 }
 
-/** Strings are plain text and are never parsed as markup. */
+/** A node of a report: an element, or a string of plain text, which is never parsed as markup. */
 export type ReportNode = ReportElement | string;
 type Child = ReportNode | false | null | undefined | readonly Child[];
 

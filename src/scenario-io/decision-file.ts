@@ -67,10 +67,7 @@ export function decisionText(file: DecisionFile): string {
   return `{\n${fields.join(',\n')}\n}\n`;
 }
 
-/**
- * Replaces the sites in `file` with the `chosen` sites of a round-trip time table that the user pasted. A site that was
- * already in the file keeps its settings.
- */
+/** Replaces the sites in `file` with the `chosen` ones from the pasted table. Existing sites keep their settings. */
 export function withTable(
   file: DecisionFile,
   table: RoundTripTable,
@@ -108,10 +105,7 @@ export interface Resolved {
   readonly warnings: readonly DecisionNote[];
 }
 
-/**
- * Validates the file and makes its round-trip times symmetric: each pair of sites gets the mean of the A-to-B and
- * B-to-A times, using whichever are known.
- */
+/** Validates the file and makes its round-trip times symmetric, by averaging the known directions of each site pair. */
 export function resolveDecision(written: DecisionFile): Noted<Resolved> {
   const parsed = parseDecisionFile(written);
   if (!parsed.ok) return parsed;

@@ -1,7 +1,4 @@
-/**
- * Decodes a file's bytes to text, detecting the encoding. It never throws: a binary file yields garbage text, which the
- * parsers then reject.
- */
+/** Decodes bytes to text, detecting the encoding. It never throws: a binary file yields garbage that parsers reject. */
 export function decoded(bytes: Uint8Array): string {
   const wide = wideEncoding(bytes);
   if (wide !== null) return new TextDecoder(wide).decode(bytes);
@@ -16,7 +13,7 @@ export function decoded(bytes: Uint8Array): string {
 const withWindows = (text: string): string =>
   text.replace(/[\u0080-\u009f]/g, (letter) => WINDOWS.charAt(letter.charCodeAt(0) - 0x80));
 
-/** Streaming version of `decoded`. Detects the encoding from the first chunk. */
+/** Decodes a file's bytes to text chunk by chunk, like `decoded`. Detects the encoding from the first chunk. */
 export class StreamingDecoder {
   private decoder: InstanceType<typeof TextDecoder> | null = null;
   private isWindows = false;

@@ -52,7 +52,7 @@ function unfenced(text: string): string {
   const [first, last, ...others] = text.matchAll(/^[ \t]*(?:```|~~~).*$/gm);
   if (!first || others.length > 0) return text;
   const from = first.index + first[0].length;
-  // Tolerate a lone fence line, left by an incomplete copy and paste.
+  // Tolerate a Markdown code fence that has only one of its two marker lines, as after an incomplete copy and paste.
   if (!last) return text.slice(0, first.index) + blank(first[0]) + text.slice(from);
   return blank(text.slice(0, from)) + text.slice(from, last.index) + blank(text.slice(last.index));
 }

@@ -3,7 +3,7 @@ import { visit } from 'jsonc-parser';
 import { LIMITS } from '../engine/index.ts';
 import type { Problem } from '../engine/index.ts';
 
-/** The most items that any list in a scenario file may have. The lists named in `NAMED` have their own, lower limits. */
+/** The most items that a list in a scenario file may have. The lists in `NAMED` have their own, lower limits. */
 const LONGEST = LIMITS.timeline;
 const NAMED = [
   'sites',
@@ -42,7 +42,9 @@ function lineOfList(text: string, path: string): number | null {
   return line;
 }
 
-/** Returns null if no list is too long, or if the text is not strict JSON and needs the full parser. */
+/**
+ * Reports a list that is too long. Null if there is none, or if the text is not strict JSON and needs the full parser.
+ */
 export function overlongList(text: string): Problem | null {
   let value: unknown;
   try {

@@ -43,7 +43,10 @@ const plain = (text: string): string =>
     .replace(/^'/, '')
     .trim();
 
-/** Parses a cell as a round trip in ms, or null if none was measured. `1,200` is ambiguous: 1.2 or 1200. */
+/**
+ * Parses a cell as a round trip in ms; null if none was measured. A cell like `1,200` is rejected as ambiguous, since
+ * it could mean 1.2 or 1200.
+ */
 export function roundTripIn(
   written: string,
   usualUnit = 'ms',
@@ -60,7 +63,7 @@ export function roundTripIn(
 const isTime = (cell: string): boolean => TIME.test(plain(cell));
 const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
 
-/** Drops Markdown's emphasis, and a unit after a name. */
+/** Strips a table cell of Markdown emphasis marks, and of any unit that follows a name. */
 const tidied = (cell: string): string =>
   cell
     .normalize('NFC')
@@ -136,8 +139,7 @@ function rowsOf(text: string): Row[] {
     rows.filter(({ cells }) => cells.some(isName) && cells.some(isTime)).length;
   const [best = []] = ways.toSorted((a, b) => times(b) - times(a));
   if (times(best) > 0) return best;
-  // No delimiter worked, so try splitting by aligned columns and by spaces. Keep whichever gives more rows that contain
-  // a round-trip time.
+  // No delimiter worked. Split by aligned columns or by spaces, whichever gives more rows with a round-trip time.
   const [wide, narrow] = [linedUp(text), split(text, / +(?!m?s\b)/)];
   return times(narrow) > times(wide) ? narrow : wide;
 }
@@ -171,10 +173,7 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   }
 }
 
-/**
- * In a table of round trips, the diagonal should hold times within one site. A diagonal cell above this many ms is more
- * likely a time between two different sites.
- */
+/** The diagonal should hold round trips within one site. A value above this many ms is more likely between two sites. */
 const WITHIN_SITE_MS = 5;
 
 const filled = ({ cells }: Row): readonly string[] =>
@@ -234,8 +233,7 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
     ofRows.add(from);
     for (const [column, text] of cells.entries()) {
       const to = head[column] ?? '';
-      // Skip the cell that holds the row's site name (column `at`), empty cells, and cells before the name that are not
-      // under a site's heading, such as a row number.
+      // Skip the row's name (column `at`), empty cells, and earlier cells under no site's heading, like a row number.
       if (column === at || text === '' || (column < at && !labels.has(foldedName(to)))) continue;
       if (to === '' && isTime(text)) return failed('long-row', { line, from, text });
       if (to === '' || !isSite(to)) continue;
@@ -253,10 +251,7 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   return { ok: true, value: { names: [...names.values()], entries, skipped: [...skipped] } };
 }
 
-/**
- * Looks up the `chosen` sites in the table. Returns their names as the table spells them, and the matrix of round-trip
- * times between them, with null where the table has no value.
- */
+/** Returns the `chosen` sites' names as the table spells them, and their round-trip times (null where missing). */
 export function roundTripsAmong(
   { names, entries }: RoundTripTable,
   chosen: readonly string[],

@@ -1,7 +1,4 @@
-/**
- * The single file parser for the page and the CLI: reads a scenario, a case study or a saved run. Every problem
- * has a `line`.
- */
+/** The one parser of scenario, case study and saved-run files, for the page and the CLI. Every problem has a `line`. */
 import {
   ENGINE_REVISION,
   LIMITS,
@@ -130,10 +127,7 @@ function parseLeniently(written: ParsedJson) {
   return { json, run: parse(json) };
 }
 
-/**
- * True if all the references in the run resolve. Parsing has already checked an inline scenario, so resolve again only
- * if the scenario is given by name or the run has settings.
- */
+/** True if all the run's references resolve. An inline scenario without settings was already checked when parsed. */
 const isResolvable = (run: Run): boolean =>
   (typeof run.scenario !== 'string' && run.settings.length === 0) || resolveScenario(run).ok;
 

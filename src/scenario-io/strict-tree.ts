@@ -1,7 +1,4 @@
-/**
- * Builds jsonc-parser's tree for strict JSON, several times faster than the library, by leaving validation to
- * JSON.parse.
- */
+/** Builds jsonc-parser's tree for strict JSON several times faster than the library, as JSON.parse does validation. */
 import type { Node, NodeType } from 'jsonc-parser';
 
 /** Pattern for a quoted string, which may be unterminated. */
@@ -45,7 +42,6 @@ export function strictTree(text: string): Node | null {
       parent.children.push(property);
       open.push(property);
     } else {
-      // This token is a property's value, so close that property node.
       if (parent.type === 'property') open.pop();
       const type = token === '{' ? 'object' : token === '[' ? 'array' : null;
       const group: Growing | null = type && { type, offset, length: 0, children: [] };

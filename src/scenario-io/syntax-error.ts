@@ -72,8 +72,7 @@ export function firstSyntaxError(
 }
 
 function syntaxErrorAt(text: string, offset: number, why: string): JsonSyntaxError {
-  // If the error is in a number, start the quoted text at the part that was already parsed. For "15,000", the parser
-  // has consumed "15", but the message should quote the whole number.
+  // Quote a malformed number from its start: for "15,000", the parser has already consumed "15".
   const taken = why === 'number' ? /[\d., ]*$/.exec(text.slice(0, offset).slice(-AROUND))![0] : '';
   const begins = offset - taken.trimStart().length;
   const behind = text.slice(begins, offset + AROUND);

@@ -3,10 +3,7 @@ import { writtenSystem } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
 
 const WIDTH = 100;
-/**
- * A list item is written on a single line if it fits in this many characters. One item per line is easy to copy or
- * delete by hand.
- */
+/** A list item that fits in this many characters is written on one line, which is easy to copy or delete by hand. */
 const ITEM_WIDTH = 600;
 
 const isGroup = (value: unknown): value is object => typeof value === 'object' && value !== null;

@@ -14,12 +14,9 @@ export interface ScenarioWarning {
     | 'exchanged'
     /** The whole run lasts only `given` µs. */
     | 'too-short'
-    /**
-     * A client's deadline is too short for any reply: the deadline is `given` µs, but a round trip takes at least
-     * `least` µs.
-     */
+    /** A client's deadline (`given` µs) is shorter than the fastest round trip (`least` µs). */
     | 'no-time'
-    /** The election timeout is `given` µs, but a round trip to a majority takes at least `least`. */
+    /** The election timeout is too short: it is `given` µs, but a round trip to a majority takes at least `least` µs. */
     | 'no-leader'
     /** A timeline entry is at `given` µs: implausibly early, but not at the very start. */
     | 'too-soon'
@@ -31,13 +28,10 @@ export interface ScenarioWarning {
     | 'twice'
     /** The case study's text has a key `name` that is never used. */
     | 'unused-text'
-    /** A case study's sentence has the placeholder `name`, which is not filled in for that sentence. */
+    /** A sentence in the case study's text has a placeholder, `name`, that is never filled in for that sentence. */
     | 'unknown-name';
   readonly path: string;
-  /**
-   * Values to insert into the warning's message. The key `perhaps`, if present, is the value that the author probably
-   * meant, in microseconds.
-   */
+  /** Values for the warning's message. The optional key `perhaps` is what the author probably meant, in microseconds. */
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
@@ -58,14 +52,14 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/**
- * A time that is too small may have been meant as milliseconds rather than microseconds. Suggests `given * 1000` if
- * that reaches the minimum `least`.
- */
+/** A too-small time may have been meant in ms rather than µs. Suggests `given * 1000` if that reaches `least`. */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
-/** Warns of faster-than-light links, or of a site's swapped latitude and longitude if that explains them. */
+/**
+ * Warns about links that are faster than light. If swapping a site's latitude and longitude explains them, warns about
+ * that instead.
+ */
 function tooFar(scenario: Scenario): ScenarioWarning[] {
   const warnings = tooFast(scenario);
   if (warnings.length === 0) return [];
@@ -122,10 +116,7 @@ type Latencies = readonly (readonly [name: string, latency: LatencySpec | undefi
 const classesIn = (classes: ClassLatencies = {}): Latencies =>
   Object.entries(classes).map(([name, latency]) => [`classes.${name}`, latency]);
 
-/**
- * Returns the path and value of each field that sets the minimum of a latency distribution. If the distribution has no
- * explicit minimum, its mean is returned instead.
- */
+/** The path and value of each field that sets a latency distribution's minimum, or its mean if it has no minimum. */
 function leastFields(latency: LatencySpec, path: string): readonly (readonly [string, Micros])[] {
   switch (latency.kind) {
     case 'constant':
@@ -185,10 +176,7 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
 /** Times below this many microseconds are probably unit errors. */
 const SOON = 1000;
 
-/**
- * `given` is an implausibly small time in µs. Suggests (as `perhaps`) that the author meant seconds or, failing that,
- * milliseconds, provided that the result fits within `duration`.
- */
+/** `given` is implausibly small in µs. Suggests reading it as seconds, or else ms, if that fits within `duration`. */
 function inRun(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
   const meant = [1_000_000, 1000].map((unit) => given * unit).find((at) => at <= duration);
   return { given, ...(meant !== undefined && { perhaps: meant }) };
@@ -199,10 +187,7 @@ const tooShort = ({ duration }: Scenario): ScenarioWarning[] =>
     ? [{ kind: 'too-short', path: 'duration', parameters: inRun(duration, LIMITS.duration) }]
     : [];
 
-/**
- * Warns of a timeline entry scheduled within the first millisecond of the run. An entry at exactly 1 µs is exempt,
- * because that means "from the start".
- */
+/** Warns of a timeline entry in the run's first millisecond, except at exactly 1 µs, which means "from the start". */
 function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
   const index = timeline.findIndex(({ at }) => at > 1 && at < SOON);
   if (index < 0) return [];

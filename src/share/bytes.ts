@@ -4,10 +4,7 @@ import { Inflate, deflateSync, strFromU8, strToU8 } from 'fflate';
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
 
-/**
- * The number of compressed bytes to inflate before checking the output size again. It is small because data can expand
- * about 1,000 times when inflated.
- */
+/** Compressed bytes to inflate between checks of the output size. It is small, as data can expand about 1,000 times. */
 const STEP = 1024;
 
 export function toBase64Url(bytes: Uint8Array): string {
@@ -25,7 +22,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return bits > 0 ? text + ALPHABET[(held << (6 - bits)) & 63]! : text;
 }
 
-/** Returns null if the text has a character outside the alphabet. */
+/** Returns null if the text has a character outside the base64url alphabet. */
 export function fromBase64Url(text: string): Uint8Array | null {
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let held = 0;

@@ -34,10 +34,7 @@ import type {
   SetWhat,
 } from '../engine/index.ts';
 
-/**
- * Encodes interventions as a list of numbers for a share link. `scenario` must be the run's resolved scenario, so that
- * every id that they mention exists in it.
- */
+/** Encodes interventions as numbers for a share link. `scenario` must be resolved, so it has every id they mention. */
 export function packInterventions(
   interventions: readonly Intervention[],
   scenario: Scenario,
@@ -183,10 +180,7 @@ function keysOf(scenario: Scenario, client: number): string[] {
   return Object.keys(service?.initial ?? {});
 }
 
-/**
- * Decodes the interventions of a share link from a list of numbers. Returns null if the list is truncated, or has an
- * invalid code or index.
- */
+/** Decodes a share link's interventions. Returns null if the list is truncated or has an invalid code or index. */
 export function unpackInterventions(
   numbers: readonly number[],
   scenario: Scenario,
@@ -223,10 +217,7 @@ class Reader {
     return value ?? 0;
   }
 
-  /**
-   * Reads the next `count` numbers. It validates `count` first, so that a huge count in a corrupt share link causes no
-   * work.
-   */
+  /** Reads the next `count` numbers. Validates `count` first, so that a huge count in a corrupt link causes no work. */
   many(count: number): number[] {
     const left = this.numbers.length - this.at;
     if (!Number.isInteger(count) || count < 0 || count > left) {

@@ -1,7 +1,4 @@
-/**
- * Stores in a share link which lesson is open and at which step. The lesson's content is validated by the lesson
- * player, not here.
- */
+/** Stores the open lesson and its step in a share link. The lesson player, not this file, validates the content. */
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 

@@ -22,10 +22,7 @@ export type { LinkProblem } from './problem.ts';
 
 export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
-/**
- * What a share link lets its recipient do: `none` sets no restriction, and `play` allows only playing and comparing
- * runs.
- */
+/** What a share link lets its recipient do: `none` allows everything, and `play` only playing and comparing runs. */
 export const LOCKS = ['none', 'play'] as const;
 export type Lock = (typeof LOCKS)[number];
 
@@ -112,7 +109,7 @@ export function encodeLink(
   const fields: Record<keyof typeof AT, unknown> = {
     ...run.value,
     playhead: link.playhead,
-    // Stored plus one, so that 0 means null.
+    // These two fields are stored as their value plus one, so that 0 can mean null.
     prefixHash: link.prefixHash === null ? 0 : link.prefixHash + 1,
     firstContradiction: link.firstContradiction === null ? 0 : link.firstContradiction + 1,
     branches: branches.value,

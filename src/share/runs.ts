@@ -13,7 +13,7 @@ import { packInterventions, unpackInterventions } from './interventions.ts';
 import { linkFailure, refusedRun } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 
-/** A run's link fields. Typed `unknown` because decoded input is untrusted. */
+/** A run as encoded in a share link. The fields are typed `unknown` because decoded input is untrusted. */
 export interface PackedRun {
   /** An index into the built-in scenarios, or an inline scenario. */
   readonly scenario: unknown;
@@ -22,19 +22,14 @@ export interface PackedRun {
   /** A list of [path, value] pairs; 0 means none. */
   readonly settings: unknown;
   readonly seed: unknown;
-  /**
-   * The interventions, encoded as a flat list of integers (see interventions.ts), or the number 0 if the run has none.
-   */
+  /** The interventions as a flat list of integers (see interventions.ts), or the number 0 if the run has none. */
   readonly interventions: unknown;
   readonly engineRevision: unknown;
 }
 
 /** Cache of resolved scenarios, keyed by content because runs from the worker are new objects each time. */
 const resolved = new Map<string, Scenario>();
-/**
- * Maximum number of resolved scenarios to cache. It exceeds the number of runs that one share link can hold, so all of
- * a link's runs fit.
- */
+/** Maximum number of cached resolved scenarios. It exceeds the number of runs that one share link can hold. */
 const RESOLVED_MAX = 32;
 
 function scenarioOf(run: Run): LinkResult<Scenario> {
@@ -84,10 +79,7 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
   return BUILT_IN.findIndex(({ name }) => name === scenario);
 }
 
-/**
- * Decodes a packed run. The interventions in `prefix` are placed before the decoded ones. Pass `validated` if the run's
- * scenario has already been parsed.
- */
+/** Decodes a packed run, with the interventions in `prefix` first. Pass `validated` if its scenario is already parsed. */
 export function readRun(
   packed: PackedRun,
   onMigrated: () => void,
@@ -118,10 +110,7 @@ function checked({ scenario, ...rest }: Run): LinkResult<Run> {
   return resolves.ok ? run : resolves;
 }
 
-/**
- * Decodes a link's run, except for its interventions. Those refer to hosts and links by index, so they can be decoded
- * only after the scenario has been resolved.
- */
+/** Decodes a link's run except its interventions, whose host and link indices need the scenario to be resolved first. */
 function readBare(
   packed: PackedRun,
   onMigrated: () => void,

@@ -37,7 +37,7 @@ describe('the Content Security Policy of a built page', () => {
   });
 
   test.each(['<p style="color: red">', '<p class="a" onclick="x()">', '<svg\n  onload="x()">'])(
-    'fails the build on an inline attribute that the policy would block: %s',
+    'the build fails on an inline attribute that the policy would block: %s',
     (tag) => {
       expect(() => withPolicy(page(tag), false)).toThrow(/would ignore/);
     },

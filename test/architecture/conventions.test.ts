@@ -25,12 +25,12 @@ const BANNED: readonly (readonly [string, RegExp])[] = [
 ];
 
 describe('source and test files', () => {
-  test.each(BANNED)('contain no %s', (_, pattern) => {
+  test.each(BANNED)('no source or test file contains %s', (_, pattern) => {
     const found = sources.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named);
     expect(found).toEqual([]);
   });
 
-  test(`have at most ${LINES_MAX} lines each`, () => {
+  test(`each file has at most ${LINES_MAX} lines`, () => {
     // Message catalogues and stylesheets are flat lists, so they are exempt.
     const long = sources
       .filter((file) => !named(file).startsWith('src/i18n/') && !file.endsWith('.css'))

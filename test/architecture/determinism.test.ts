@@ -28,7 +28,7 @@ test.each(['document', 'performance', 'setTimeout', 'process'])(
     expect(check(name, 'tsc', '-p', 'src/engine').stdout).toContain(`Cannot find name '${name}'`),
 );
 
-test('lint and compiler accept deterministic arithmetic', () => {
+test('the linter and the compiler accept deterministic arithmetic', () => {
   expect(check('Math.max(1, 2)', 'oxlint', 'src').status).toBe(0);
   expect(check('Math.max(1, 2)', 'tsc', '-p', 'src/engine').status).toBe(0);
 });

@@ -32,7 +32,7 @@ const latn = (text: string, why: string, planted: string): WordingRule => ({
 /** Matches a placeholder, such as ‹who›, for an interpolated client name. */
 const PERSON = '‹(?:who|payer|reader)›';
 const RULES: readonly WordingRule[] = [
-  // Ambiguous words.
+  // These rules forbid words that a Hindi reader could take in another sense.
   hi('चेक', 'a bank cheque: बैलेंस देखना', '‹who› का चेक'),
   hi('नोट(?:ों)?', 'a banknote: hint, anti-entropy', 'नोट फेंक दिया'),
   hi('राइट', 'right: लिखना, बदलाव', 'राइट का इंतज़ार'),
@@ -73,7 +73,6 @@ const RULES: readonly WordingRule[] = [
   // In Hindi, "रन" (run) after a number reads as a cricket score.
   hi('(?:\\d+|‹(?:n|runs)›) रन', 'cricket: … बार चलाया', '200 रन में नहीं मिली'),
   latn('(?:\\d+|‹(?:n|runs)›) runs?', 'cricket: … baar chalaya', '200 runs mein nahi mili'),
-  // Rules that enforce a single term for each concept.
   hi('ग़ैर-हाज़िर|ग़ायब कॉपी', 'ऑफ़लाइन replica', 'ग़ैर-हाज़िर कॉपी'),
   hi('वक़्त|(?<!-)टाइम(?!-आउट)', 'समय', 'राइट में कितना वक़्त'),
   hi('सीनारियो|सीड', 'सिनेरियो, seed', 'एक ही सीनारियो'),
@@ -102,7 +101,7 @@ const RULES: readonly WordingRule[] = [
     why: 'through ne, ko, ka',
     planted: '‹who› BKC se balance poochte hain',
   },
-  // Consistent spelling.
+  // These rules enforce one spelling per word.
   latn('nahin|ye|wo|voh|mei', 'nahi, yeh, woh, mein', 'ye hain'),
   latn(
     '\\w+aaiye|badliye|chaalu|kitno|inme|jisme|usme|kaunsa|kaunsi|paaya',

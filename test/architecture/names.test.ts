@@ -23,10 +23,7 @@ const breaches = (file: string, text: string): string[] =>
             : [],
         );
 
-/**
- * Code outside the protocol folders must look up what a protocol can do in its `ProtocolRecord`, instead of testing for
- * the protocol or mode by name.
- */
+/** Other code must look up what a protocol can do in its `ProtocolRecord`, not test for a protocol or mode by name. */
 test('no source outside the protocol folders names a protocol or compares against a mode name', () => {
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' });
   const sources = files.filter((file) => /\.tsx?$/.test(file));

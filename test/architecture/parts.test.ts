@@ -11,7 +11,7 @@ test('every step of `npm run prove` belongs to some --part', () => {
   expect(new Set(parts.flatMap(Object.keys))).toEqual(new Set(Object.keys(everything(true))));
 });
 
-test('every Vitest test belongs to exactly one --part of `npm run prove`', async () => {
+test('every Vitest test belongs to exactly one of the parts that `npm run prove` selects with `--part`', async () => {
   const listed: { file: string }[] = JSON.parse(
     await shellOrThrow('node_modules/.bin/vitest list --filesOnly --json', root),
   );

@@ -5,10 +5,7 @@ import { SOURCE_FILES } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
 
-/**
- * Source files may not mention a case study by name. These strings match such a name only by coincidence and are
- * exempt. Each entry is "<file> <string>".
- */
+/** Exemptions from the ban on case study names in source files, as "<file> <string>". They match only by chance. */
 const HOMONYMS = new Set(['ui/panels/consistency/model-choice.tsx merging']);
 
 interface Node {
@@ -18,10 +15,7 @@ interface Node {
   readonly [key: string]: unknown;
 }
 
-/**
- * Matches source expressions that hold a scenario's name: those ending in `scenario.name`, or in `scenario` (as in
- * `run.scenario`).
- */
+/** Matches source expressions that hold a scenario's name: those ending in `scenario.name` or in `scenario`. */
 const NAME = /\bscenario(\??\.name)?$/;
 
 function offencesIn(file: string, code: string): string[] {
@@ -39,8 +33,7 @@ function offencesIn(file: string, code: string): string[] {
     const node = value as Node;
     const { left, right, callee } = node as Record<string, Node>;
     const text = textOf(node);
-    // Naming a case study is normally an offence, but not as the value of a `system` property. `{ system: 'upi' }` is
-    // just a link to that case study, as used in the glossary.
+    // A case study's name is allowed in `{ system: 'upi' }`, which only links to it, as the glossary does.
     const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
     const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
     if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);
@@ -94,6 +87,6 @@ test.each([
   'const isSame = scenario.name === before.scenario.name;',
   "const isBuiltIn = typeof run.scenario === 'string';",
   "const example = { system: 'upi', try: 'pending' };",
-])('the check for case-study-specific code accepts %s', (code) => {
+])('the check that forbids code specific to one case study accepts this line: %s', (code) => {
   expect(offencesIn('ui/planted.ts', code)).toEqual([]);
 });

@@ -27,19 +27,19 @@ const RETIRED: readonly (readonly [RegExp, string, string])[] = [
   [/\b[CA] gaya\b/u, 'Availability tooti', 'A gaya'],
 ];
 
-/**
- * Machine-readable codes that contain a retired word. They are part of the released output and cannot be renamed, so
- * the wording check skips them.
- */
+/** Released machine-readable codes that contain a retired word. They cannot be renamed, so the check skips them. */
 const CODES = new Set(['too-many-copies']);
 
 const termsFor = (text: string): string[] =>
   RETIRED.filter(([wording]) => wording.test(text)).map(([, term]) => term);
 
 describe('the check for outdated terms in user-visible text', () => {
-  test.each(RETIRED)('flags an example of %s', (_, term, planted) => {
-    expect(termsFor(planted)).toContain(term);
-  });
+  test.each(RETIRED)(
+    'flags a sample text that matches the outdated wording %s',
+    (_, term, planted) => {
+      expect(termsFor(planted)).toContain(term);
+    },
+  );
 
   test('allows the otherwise banned word “copy” in a sentence that defines a term', () => {
     expect(

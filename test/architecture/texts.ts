@@ -19,10 +19,7 @@ interface Node {
  */
 const NAMED_FIELDS = new Set(['who', 'payer', 'reader', 'n', 'runs']);
 
-/**
- * Returns the placeholder that stands for an expression interpolated in a translated sentence. For example,
- * `count(p.n)` becomes ‹n›.
- */
+/** Returns the placeholder for an expression interpolated in a translated sentence, such as ‹n› for `count(p.n)`. */
 function placeholderOf(node: Node): string {
   if (node.type === 'MemberExpression') {
     const name = String((node['property'] as Node)['name']);
@@ -50,8 +47,7 @@ export function textsOf(code: string, file: string): [Language, string][] {
     const type = node.type ?? '';
     if (/^(Import|Export(Named|All))Declaration$/.test(type) && node['source']) return;
     if (type === 'BinaryExpression' || type.startsWith('TS')) {
-      // Strings inside a binary expression (such as a comparison) or a TypeScript type are not UI text, so skip them.
-      // For `x satisfies T` and `x as T`, still visit `x`.
+      // Strings in a binary expression or a type are not UI text. For `x satisfies T` and `x as T`, still visit `x`.
       if (node['expression']) visit(node['expression'], language);
       return;
     }

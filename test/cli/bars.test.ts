@@ -1,7 +1,4 @@
-/**
- * Checks that the scenario `mumbai-island-cut` gives the required results in each mode. Uses 2 seeds, or 200 under `npm
- * run prove`.
- */
+/** Checks the required results of `mumbai-island-cut` in each mode, with 2 seeds (200 under `npm run prove`). */
 import { expect, test, vi } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import { expectApBehaviour, expectCpBehaviour, RUNS, runs } from './many-runs.ts';
@@ -13,10 +10,7 @@ const NORTH = ['bkc', 'andheri', 'vashi'];
 
 const island = (...options: string[]): Promise<BatchReport> =>
   runs('mumbai-island-cut', RUNS, ...options);
-/**
- * Options for a fifth of the usual number of runs, which is enough for the test that two configurations give identical
- * results.
- */
+/** Options for a fifth of the usual runs, enough to test that two configurations give identical results. */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
 test(`CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {
@@ -28,7 +22,7 @@ test(`AP mode stays available at the cost of consistency violations in ${RUNS} r
   expectApBehaviour(await island('--mode', 'ap'));
 });
 
-test(`QUORUM/QUORUM makes only the partitioned southern sites unavailable in ${RUNS} runs @prove`, async () => {
+test(`with QUORUM reads and writes, only the cut-off southern sites become unavailable, in ${RUNS} runs @prove`, async () => {
   const many = await island('--mode', 'tunable');
   // The southern sites are cut off for 20 s of the 60 s run, so their availability is at most about two thirds.
   for (const place of SOUTH)

@@ -86,8 +86,8 @@ describe('the `check` command with `--json`', () => {
     },
   );
 
-  test('reports an undecidable history as null with exit code 3', async () => {
-    // Both sessions wrote the same value, so the read’s source is ambiguous.
+  test('when a history cannot be decided, its verdicts are null and the exit code is 3', async () => {
+    // Two sessions wrote the same value, so it is ambiguous which write the read saw.
     const twice = '{"id":"twice","sessions":[[[["w","x",1]]],[[["w","x",1]]],[[["r","x",1]]]]}';
     const { objects, code } = await checked(put('twice.jsonl', twice));
     expect([objects, code]).toEqual([[{ id: 'twice', rc: null, ra: null, cc: null }], 3]);
@@ -170,7 +170,7 @@ describe('usage errors of the `check` command', () => {
   });
 });
 
-describe('check on recorded histories with known verdicts', () => {
+describe('the `check` command, on recorded histories with known verdicts', () => {
   const shared = new URL('../../../shared/histories/', import.meta.url);
   const files = existsSync(shared)
     ? readdirSync(shared).filter((name) => name.endsWith('.jsonl'))
@@ -222,7 +222,7 @@ test('check exits with 3 (undecidable) for a causal history with duplicate write
   });
 });
 
-test('check treats maps with the same fields in a different order as equal', async () => {
+test('the `check` command treats two maps as equal if only the order of their fields differs', async () => {
   const read = '[1,"invoke","read",null],[1,"ok","read",{"b":[{"d":2,"c":1}],"a":1}]';
   const path = put('maps.jsonl', HISTORY('register', '{"a":1,"b":[{"c":1,"d":2}]}', read));
   expect(await checked(path)).toMatchObject({ code: 0, objects: [{ verdict: 'ok' }] });

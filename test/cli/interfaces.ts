@@ -15,5 +15,5 @@ export const interfacesOf = (byName: Readonly<Record<string, readonly string[]>>
 /** Fake network interfaces in which a second loopback address stands in for the Wi-Fi address. */
 export const CLASSROOM = interfacesOf({ lo: ['127.0.0.1'], wlan0: ['127.0.0.2'] });
 
-/** macOS has only 127.0.0.1 unless it is given aliases. */
+/** False on macOS, whose only loopback address is 127.0.0.1 unless aliases are added. */
 export const HAS_SECOND_LOOPBACK = process.platform !== 'darwin';

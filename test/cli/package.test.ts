@@ -1,7 +1,4 @@
-/**
- * Installs the package into an empty folder as the manual describes. PROVE=1 also rebuilds the app and tests installing
- * from git.
- */
+/** Installs the package in an empty folder as the manual describes. PROVE=1 also tests a rebuild and a git install. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -131,7 +128,7 @@ describe.each(INSTALL_SOURCES)(
       });
     });
 
-    test('simulate prints the same trace hash as a run from the sources', async () => {
+    test('the `simulate` command prints the same trace hash as a run from the sources', async () => {
       const run = { scenario: 'mumbai', seed: 1, settings: [], interventions: [] };
       const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, 2_000_000);
       const printed = await shellOrThrow(`${direct} simulate mumbai --until 2s --json`, folder);
@@ -195,7 +192,6 @@ test('the prepare script builds nothing when the repository installs its own dep
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>
     shell('node src/cli/prepare.mjs', clone, { npm_command, npm_config_local_prefix });
   expect(await prepare('ci', clone)).toEqual({ code: 0, stdout: '', stderr: '' });
-  // When the package is installed into another project, `prepare` must build it. Vite is not installed here, so an
-  // error that names Vite shows that it tried.
+  // Inside another project, `prepare` must build the package. Vite is missing here, so this error shows it tried.
   expect((await prepare('ci', scratch)).stderr).toContain("'vite'");
 });

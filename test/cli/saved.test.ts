@@ -39,7 +39,7 @@ test('simulates a run file up to its last intervention, and a share link up to i
   expect([...file.lines, ...linked.lines]).toEqual([]);
 });
 
-test('simulates a run file far enough to cover its saved playback position and its last payment', async () => {
+test('a run file is simulated far enough to cover its saved playback position and its last payment', async () => {
   const withPlayhead = await simulateJson(put('kept.json', runFileText(saved, 96_500_000)));
   expect(withPlayhead.report.simulatedMs).toBe(96_500);
   const run = runOf({ interventions: [pay(70_000_000, 'asha', 100)] });
@@ -55,8 +55,7 @@ test('warns about interventions that fall after the chosen end time', async () =
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // The scenario schedules a cut at 20 s. Stopping earlier with `--until` gives no warning, but a scenario `duration`
-  // that ends before the cut does.
+  // The cut is at 20 s. Stopping before it with `--until` gives no warning, but a shorter scenario `duration` does.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };
@@ -141,7 +140,7 @@ test('an invalid setting is reported with a line number only if it comes from th
   expect(message).toMatch(/^clients\.0\.deadline should be a time/);
 });
 
-test('writing a scenario file with units and comments does not change its trace hash @prove', async () => {
+test('using units and comments in a scenario file does not change its trace hash @prove', async () => {
   const draft = { ...smallDraft(), duration: 1_000_000 };
   const plain = await simulateJson(put('plain.json', draft));
   const text = JSON.stringify(draft, null, 2).replace('1000000,', '"1 s", // short');

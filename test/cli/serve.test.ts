@@ -118,7 +118,7 @@ test.each([
   ['identity', false],
   ['', false],
 ])(
-  'for the request header Accept-Encoding "%s", the server gzips a script: %s',
+  'the header Accept-Encoding "%s" decides whether a script is gzipped (expected: %s)',
   async (accepted, isCompressed) => {
     const { headers, body } = await sent(`${await started()}assets/long.js`, {
       'Accept-Encoding': accepted,
@@ -173,7 +173,7 @@ test('the server picks up a network interface that comes up after it has started
   expect(await networkOf(own)).toEqual([own.replace('127.0.0.1', '127.0.0.2')]);
 });
 
-test('lists Wi-Fi addresses before those of containers and VPNs', () => {
+test('the server lists its Wi-Fi addresses before those of containers and VPNs', () => {
   const interfaces = interfacesOf({
     lo: ['127.0.0.1', '::1'],
     docker0: ['192.0.2.1'],
@@ -225,7 +225,7 @@ test.each([
   [['--prot', '80'], 'Unknown option "--prot".'],
   [['--open', '8080'], 'Unexpected "8080"'],
   [['--port', 'x', '--lang', 'hi'], 'पूर्ण संख्या'],
-])('rejects the options %j', async (options, message) => {
+])('`serve` rejects the options %j', async (options, message) => {
   await expect(serve(options)).rejects.toThrow(message);
 });
 

@@ -7,7 +7,7 @@ import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('finds no violation and exits with 0 when no bug is injected @prove', async () => {
+test('`swarm` finds no violation and exits with 0 when no bug is injected @prove', async () => {
   const { code, stdout } = await command(['swarm', '--runs', '4', '--from', '7', '--json']);
   expect(JSON.parse(stdout)).toEqual({
     runs: 4,

@@ -35,7 +35,7 @@ function edited(changes: Record<string, unknown>): string {
 }
 
 test.each(BUILT_IN_SYSTEMS)(
-  'the case study $scenario.name is unchanged after being saved and reopened as a file and as a link @prove',
+  'the case study $scenario.name survives a round trip through a file, and through a link, unchanged @prove',
   async (system) => {
     const { name } = system.scenario;
     const [en, hinglish, hi] = await Promise.all(
@@ -78,13 +78,13 @@ test('reports all unknown names in a case study file at once, each with its line
   });
 });
 
-test('markup, bidi control characters and the key __proto__ are treated as plain text', () => {
+test('markup, bidi control characters and the key `__proto__` in a case study file are treated as plain text', () => {
   const name = '<img src=x onerror=alert(1)> \u200fمرحبا';
   const text = edited({ 'text.en.name': name }).replace('"en": {', '"en": { "__proto__": "x",');
   expect(readSystemFile(text)).toMatchObject({ text: { en: { name } } });
 });
 
-test('a case study file with comments, units and mixed case parses the same as the canonical file', () => {
+test('when a case study file uses comments, units and mixed case, it parses the same as the canonical file', () => {
   const typed = edited({ 'readings.north-ok.from': '20.5 s', 'readings.north-ok.measure': 'OK' });
   const read = readSystemFile(`// Mine\n${typed.replace('"claims"', '"Claims"')}`);
   expect(read).toMatchObject({
@@ -182,7 +182,7 @@ test.each<[string, string, Record<string, unknown>]>([
     { 'variants.cut.settings': [{ path: 'clients', value: 1 }] },
   ],
 ])(
-  'a case study file with the error %s at the field %s is rejected with a line number',
+  'when a case study file has the error %s in the field %s, it is rejected with a line number',
   (kind, path, changes) => {
     expect(readSystemFile(edited(changes))).toMatchObject({
       problem: { kind, path, parameters: { line: expect.any(Number) } },
@@ -190,7 +190,7 @@ test.each<[string, string, Record<string, unknown>]>([
   },
 );
 
-test('a case study printed to a file yields the same measurements as the built-in one @prove', async () => {
+test('when a built-in case study is printed to a file, that file yields the same measurements @prove', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({
@@ -200,7 +200,7 @@ test('a case study printed to a file yields the same measurements as the built-i
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('a metric added to a case study file is measured, and a wrong expected range for it fails @prove', async () => {
+test('when a metric is added to a case study file, it is measured, and a wrong expected range for it fails the check @prove', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);

@@ -5,7 +5,7 @@ import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('prints the expected range and the measured value of each metric that a case study makes a claim about @prove', async () => {
+test('the `systems` command prints the expected range and the measured value for each claim of a case study @prove', async () => {
   const { code, stdout } = await command(['systems', 'trains', '--runs', '2', '--json']);
   const rows = JSON.parse(stdout) as readonly { readonly id: string; readonly holds: boolean }[];
   expect(rows.find(({ id }) => id === 'cut-cp-north-answered')).toMatchObject({

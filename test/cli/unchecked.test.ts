@@ -40,7 +40,7 @@ test('a run that uses only registers reports no unchecked operations', () => {
   expect(reportText(report, CLI_WORDS.en)).not.toContain('not checked');
 });
 
-test('check reports exported CRDT operations as not checked, and does not count them as ok', () => {
+test('the `check` command reports exported CRDT operations as not checked, and does not count them as ok', () => {
   const { simulation } = reported(MIXED, [...APART, TILL]);
   const judged = read(runText(simulation, 'jsonl')).map((record) => judgeRecord(record));
   expect(judged.map(findingOf)).toEqual(['ok', 'unknown']);
@@ -54,7 +54,7 @@ test('check reports exported CRDT operations as not checked, and does not count 
   });
 });
 
-test('a CRDT history exported by an earlier release gets the verdict unknown', () => {
+test('a CRDT history exported by an earlier release gets the verdict `unknown`', () => {
   const events = [
     [0, 'invoke', 'read', null, 'likes'],
     [0, 'ok', 'read', 3, 'likes'],
@@ -69,7 +69,7 @@ test('concurrent CRDT sales beyond the stock are reported as overselling, not as
   expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 1000, expected: 900 });
 });
 
-test('orders paid from an account in another service are not reported as overselling @prove', () => {
+test('when orders are paid from an account in another service, they are not reported as overselling @prove', () => {
   const { simulation } = reported('paytm', [], {}, 40_000);
   expect(simulation.history.some(({ service }) => service.startsWith('orders'))).toBe(true);
   expect(domainOfRun(simulation).overselling!.first).toBeNull();

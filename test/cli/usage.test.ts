@@ -60,7 +60,7 @@ describe('bad input is rejected with a one-line message that names it', () => {
     [['FOLDER/large.json'], 'large.json'],
     [['FOLDER/host.json'], 'nariman-point'],
     [['FOLDER/extra.json'], 'colour'],
-  ])('`simulate` with the arguments %j', async (options, names) => {
+  ])('`simulate` rejects the arguments %j', async (options, names) => {
     const message = await refusal(
       simulate(options.map((option) => option.replace('FOLDER', folder))),
     );
@@ -87,7 +87,7 @@ describe('bad input is rejected with a one-line message that names it', () => {
     [['--only', 'P99'], 'P99'],
     [['--only', ''], '--only'],
     [['--fast'], '--fast'],
-  ])('bench %j', async (options, names) => {
+  ])('`bench` rejects the options %j', async (options, names) => {
     expect(await refusal(bench(options, root))).toContain(names);
   });
 });
@@ -106,7 +106,7 @@ test.each([
   [['dance'], 'dance'],
   [['simulate', 'pune'], 'pune'],
 ])(
-  '%j prints one line on stderr, nothing on stdout, and exits with 2 @prove',
+  'given the invalid arguments %j, the CLI prints one line on stderr and nothing on stdout, and exits with 2 @prove',
   async (options, names) => {
     const { code, stdout, stderr } = await command(options);
     expect(stderr).toContain(names);

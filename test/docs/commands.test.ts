@@ -37,8 +37,7 @@ const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['qui
 function shortened(command: string, code: number): string {
   // Do not shorten a command that is expected to fail: it may need all its runs to find the violation.
   if (PROVE && code !== 0) return command;
-  // Cut each command down to a single run, except `systems`. That command checks expected mean values, which need
-  // several runs.
+  // Cut each command to a single run, except `systems`, which checks mean values and so needs several.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;

@@ -54,12 +54,12 @@ describe.each(PAGES)('manual page $path', (page) => {
     expect([...deadLinks(page), ...missingSources(page)]).toEqual([]);
   });
 
-  test('stays under the line limit', () => {
+  test('has fewer lines than the limit for a page', () => {
     expect(page.text.split('\n').length).toBeLessThan(page === readme ? 200 : 220);
   });
 });
 
-test('detects a dead link, a dead anchor and a missing source file', () => {
+test('the documentation check detects a dead link, a dead anchor and a missing source file', () => {
   const text = '[a](#layers) [b](#there) [c](no.md) [d](../README.md#no) `kernel/no.ts` `ui/`';
   const page = { path: 'src/README.md', text };
   expect(deadLinks(page)).toEqual(['#there', 'no.md', '../README.md#no']);
@@ -83,7 +83,7 @@ describe('each JSON snippet in the engine’s manual parses and runs when merged
     blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
   );
 
-  test.each(examples)('%s, example %i', (_, __, json) => {
+  test.each(examples)('in the page %s, JSON example %i parses and runs', (_, __, json) => {
     const read = readRunFile(JSON.stringify({ ...JSON.parse(complete!), ...JSON.parse(json) }));
     if (!read.ok) throw new Error(JSON.stringify(read.problem));
     const { report } = simulateRun(read.file.run, null);

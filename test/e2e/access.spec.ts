@@ -16,7 +16,7 @@ const LANGUAGES = process.env['PROVE']
 
 for (const [language, tag] of LANGUAGES) {
   test(
-    `axe finds no violation in any step of the guided intro: ${language} @prove`,
+    `the axe accessibility check finds no violation in any step of the guided intro: ${language} @prove`,
     { tag },
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -59,7 +59,7 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
   ['the operations of a balance', (page) => page.locator('.row-balance button').first().click()],
 ];
 
-test('free play and every panel pass axe, and panels trap and restore focus @touch @prove', async ({
+test('the main page and every panel pass axe, and panels trap and restore focus @touch @prove', async ({
   page,
   isMobile,
 }) => {
@@ -67,14 +67,12 @@ test('free play and every panel pass axe, and panels trap and restore focus @tou
   await openRun(page, runOf('ap'), 6_000_000);
   const found = (await axeViolations(page)).map((finding) => `free play: ${finding}`);
   for (const [name, open] of PANELS) {
-    // The keyboard shortcuts panel is not offered on mobile.
     if (isMobile && name === 'keys') continue;
     await test.step(name, async () => {
       await open(page);
       const dialog = page.getByRole('dialog');
       await expect(dialog).toBeVisible();
-      // Scroll to the top: axe reports targets under the sticky header as covered, and which ones depends on the
-      // fonts.
+      // Scroll to the top, since axe reports targets under the sticky header as covered, and fonts affect which.
       await dialog.evaluate((element) => element.scrollTo(0, 0));
       for (const finding of await axeViolations(page)) found.push(`${name}: ${finding}`);
       // Tab repeatedly. Focus may reach the site header, but nothing behind the panel.
@@ -193,7 +191,6 @@ test('every Tab stop shows a focus indicator, and the Tab order follows the layo
     if (stop === null) break;
     if (stops.at(-1) !== stop) stops.push(stop);
   }
-  // `elsewhere` means outside the map, the side column and the bar. Here it is the shared-link banner, which gets the
-  // focus first.
+  // `elsewhere` means outside the map, the side column and the bar. Here it is the shared-link banner.
   expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
 });

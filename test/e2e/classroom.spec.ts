@@ -61,7 +61,9 @@ if (HAS_SECOND_LOOPBACK) {
       await phone.close();
     }));
 
-  test('the QR codes on a handout use the network address @prove', ({ page }) =>
+  test('the QR codes on a printed handout use the server’s LAN address instead of localhost @prove', ({
+    page,
+  }) =>
     inClassroom(async (own, network) => {
       await page.addInitScript(() => {
         window.print = () => {

@@ -216,7 +216,7 @@ test('the comparison fits at 640 x 360 (a landscape phone, or 200% zoom) @prove'
   expect(await layoutDefects(page)).toEqual([]);
 });
 
-test('a small screen switches between two compared runs by swipe or button @touch-only @prove', async ({
+test('on a small screen, a swipe or a button switches between two compared runs @touch-only @prove', async ({
   page,
 }) => {
   const visit = await compared(page);

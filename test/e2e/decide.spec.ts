@@ -57,7 +57,7 @@ test('the decision tool prints a two-page report whose figures the CLI reproduce
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
 });
 
-test('the decision tool names a missing round-trip time, and starts simulating once it is entered @prove', async ({
+test('when a round-trip time is missing, the decision tool names it, and starts simulating once it is entered @prove', async ({
   page,
 }) => {
   await page.goto('./?decide');
@@ -68,7 +68,7 @@ test('the decision tool names a missing round-trip time, and starts simulating o
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
-test('on a phone, a decision grid cell opens its run, and Back returns to the grid @prove', async ({
+test('on a phone, tapping a cell of the decision grid opens its run, and Back returns to the grid @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

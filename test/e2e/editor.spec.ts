@@ -243,7 +243,7 @@ test('moving a site, removing a host and running the scenario work by keyboard a
   }).toPass();
 });
 
-test('a half-typed name survives Escape, and the draft survives a reload @prove', async ({
+test('in the editor, a half-typed name is kept when Escape closes the panel, and the draft survives a reload @prove', async ({
   page,
 }) => {
   await openFreePlay(page);

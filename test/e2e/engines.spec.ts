@@ -53,8 +53,7 @@ for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
       const browser = await BROWSERS[name]!(`${baseURL}#${fragmentOf(run, 6_000_000)}`);
       try {
         const hash = replayed(run, 6_000_000).traceHash();
-        // Retry until the panel shows the hash. An early click may hit a pre-rendered button that is replaced at
-        // startup, and the panel's code loads lazily.
+        // Retry, since an early click may hit a pre-rendered button that gets replaced, and the panel loads lazily.
         await expect(async () => {
           if ((await browser.textOf('dialog')) === '') await browser.press('More');
           await browser.press('About this run');

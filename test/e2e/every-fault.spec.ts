@@ -16,8 +16,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> {
   await fault.act(user);
   if (fault.done !== null) await user.told(fault.done);
-  // Undo once per intervention. With the keyboard, a single fault may have been entered as several interventions, one
-  // for each link.
+  // Undo once per intervention. With the keyboard, one fault may have been entered as one intervention per link.
   for (const _ of fault.kinds(user.way)) {
     await user.undo();
     await user.told(words.notices.undone({ what: '' }).split(':')[0]!);

@@ -205,7 +205,7 @@ test.describe('layout at every screen and font size', () => {
     });
 
     for (const { scenario, scoreboard } of BUILT_IN_SYSTEMS) {
-      test(`the case study ${scenario.name} and its panel fit: ${language} @prove`, async ({
+      test(`the case study ${scenario.name} and its panel fit on the screen, in ${language} @prove`, async ({
         page,
       }) => {
         await presetLanguage(page, language, false);
@@ -234,7 +234,7 @@ test.describe('layout at every screen and font size', () => {
       expect(await atEverySize(page, 'a long list')).toEqual([]);
     });
 
-    test(`a pending payment fits, also in presenter view and side by side: ${language} @prove`, async ({
+    test(`the page fits while it shows a pending payment, including in presenter view and side by side: ${language} @prove`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);
@@ -273,13 +273,14 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`free play, side by side and every panel fit: ${language} @prove`, async ({ page }) => {
+    test(`free play, the side-by-side view and every panel fit on the screen, in ${language} @prove`, async ({
+      page,
+    }) => {
       await presetLanguage(page, language, false);
       const found: string[] = [];
       for (const [state, run, at, more] of STATES) {
         await page.goto('about:blank');
         await openFreePlay(page, `./#${fragmentOf(run, at, more)}`);
-        // Wait for the shared-link banner, which is lazy-loaded.
         await expect(page.locator('.lent-sent')).toBeVisible();
         if (more?.compare) await expect(page.locator('.lane')).toHaveCount(2);
         else await expect(dashboard({ page, language })).toBeVisible();

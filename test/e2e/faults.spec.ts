@@ -39,7 +39,7 @@ async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promi
 
 const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
 
-test('the fault panel can apply, undo and redo each fault, and reports a repeat as a no-op @touch @prove', async ({
+test('the fault panel can apply, undo and redo each fault, and reports that applying it again changes nothing @touch @prove', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -273,7 +273,7 @@ test('every tab of the fault panel passes axe and fits its width, in light and d
   }
 });
 
-test('shows a notice if the fault menu fails to load, and retries on the next tap @prove', async ({
+test('the app shows a notice if the fault menu fails to load, and retries on the next tap @prove', async ({
   page,
 }) => {
   await openFaultFreeRun(page);

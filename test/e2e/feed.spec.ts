@@ -121,7 +121,7 @@ const PANELS: readonly (readonly [Kind, 'cp' | 'ap'])[] = [
 ];
 
 for (const [kind, mode] of PANELS) {
-  test(`the ${kind} panel under ${mode} passes axe in light and dark @touch @prove`, async ({
+  test(`the ${kind} panel in ${mode} mode passes the axe accessibility checks in the light and dark themes @touch @prove`, async ({
     page,
   }) => {
     await openRun(page, runOf(mode), CUT);

@@ -124,7 +124,9 @@ test('skipping the guided intro shows only the main free-play controls @touch @p
   await expect(page.locator('.toast')).toHaveCount(0);
 });
 
-test('each number on the dashboard opens exactly the operations it counts', async ({ page }) => {
+test('clicking a number on the dashboard lists exactly the operations that it counts', async ({
+  page,
+}) => {
   const visit = await on.freePlay(page);
   await crisis(visit);
   const [south, north] = [words.groups.south, words.groups.north];
@@ -316,7 +318,7 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled 
   });
 });
 
-test('About shows the seed, trace hash and interventions, and can rerun with another seed @prove', async ({
+test('the About panel shows the seed, trace hash and interventions, and can rerun with another seed @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -343,14 +345,14 @@ test('About shows the seed, trace hash and interventions, and can rerun with ano
   expect(eight.acts).toEqual(seven.acts);
 });
 
-test('rapid clicks on Next in the guided intro do not trigger the cut button that replaces it @prove', async ({
+test('rapid clicks on Next in the guided intro do not trigger the cut button that takes Next’s place @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);
   const next = on.button(visit, words.buttons.next);
   const cut = on.button(visit, words.buttons.cutForMe);
   await expect(next).toBeVisible();
-  // Clicks with `clickCount: 2`, as the browser reports rapid repeated clicks in one spot.
+  // Clicks with `clickCount: 2`, which is how the browser reports rapid repeated clicks in one spot.
   const hurry = async () => {
     const box = (await next.or(cut).boundingBox())!;
     await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);

@@ -168,7 +168,9 @@ for (const [mode, format] of [
 }
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`the history checker panel passes axe, ${language} @touch @prove`, async ({ page }) => {
+  test(`the history checker panel passes the axe accessibility checks in the language ${language} @touch @prove`, async ({
+    page,
+  }) => {
     await presetLanguage(page, language, true);
     await openFreePlay(page, `./#${fragmentOf(runOf('cp'), MOMENT)}`);
     const panel = await openHistories(page, language);

@@ -122,7 +122,9 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   await expect(finding({ page })).toContainText('₹700');
 });
 
-test('heavy traffic, chosen by keyboard, overloads slow replicas @prove', async ({ page }) => {
+test('choosing heavy traffic with the keyboard overloads slow replicas @prove', async ({
+  page,
+}) => {
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await on.button({ page }, words.bar.play).click();
   const visit = { page, words, language: 'en' } as const;

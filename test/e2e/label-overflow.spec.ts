@@ -34,7 +34,7 @@ for (const [width, height] of [
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const { id } of LANGUAGE_CHOICES) {
-      test(`the status text of each side of a partition fits its label, ${id} @prove`, async ({
+      test(`the status text of each side of a partition fits its label in the language ${id} @prove`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);
@@ -49,7 +49,9 @@ for (const [width, height] of [
         expect(await onPlates(page)).toEqual([]);
       });
 
-      test(`the text of an in-flight payment fits its receipt, ${id} @prove`, async ({ page }) => {
+      test(`the text of an in-flight payment fits its receipt in the language ${id} @prove`, async ({
+        page,
+      }) => {
         const visit = await on.visit(page, id);
         const ticket = page.locator('.ticket');
         await on.button(visit, visit.words.buttons.next).first().click();

@@ -36,7 +36,7 @@ test('a link shared from one browser opens in another with the same playback pos
   const sender = await (await browser.newContext()).newPage();
   await openFreePlay(sender);
   const apMode = sender.getByRole('radio', { name: /^AP / });
-  // Retry: a mode selected while the first run is loading is ignored.
+  // Retry the click, because the app ignores a mode that is selected while the first run is loading.
   await expect(async () => apMode.check({ force: true, timeout: 1000 })).toPass();
   await sender.keyboard.press('1');
   await expect(sender.locator('.toast, [data-cut], .map-chip').first()).toBeVisible();
@@ -279,7 +279,7 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
 test.describe('opening a shared link in a browser that is set to another language', () => {
   test.use({ locale: 'hi-IN' });
 
-  test('sees a summary of the run in their own language and can play it from the start @touch @prove', async ({
+  test('the visitor sees a summary of the run in their own language and can play it from the start @touch @prove', async ({
     page,
   }) => {
     await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { language: 'en' })}`);

@@ -211,7 +211,7 @@ for (const viewport of SIZES) {
 }
 
 for (const { id } of LANGUAGE_CHOICES) {
-  test(`in presenter view a partitioned run is legible and passes axe: ${id} @prove`, async ({
+  test(`in presenter view, a run with a partition is legible and passes the axe accessibility check (language: ${id}) @prove`, async ({
     page,
   }) => {
     const visit = await on.visit(page, id);

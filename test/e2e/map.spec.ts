@@ -119,7 +119,7 @@ test('hovering over a client’s details draws a line to its map marker @prove',
   await expect.poll(lines).toEqual(['asha']);
 });
 
-test('the map legend opens by keyboard, and the legend and the partitioned map pass axe @prove', async ({
+test('the map legend opens by keyboard, and both it and the partitioned map pass the axe accessibility checks @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });

@@ -60,7 +60,6 @@ test('the metrics panel and its charts work by keyboard @prove', async ({ page }
   const tableButton = chart.getByRole('button', { name: meters.charts.table });
   await tableButton.press('Enter');
   const rows = chart.getByRole('table').getByRole('row');
-  // A header row, plus one row per second.
   await expect(rows).toHaveCount(7);
   await expect(rows.nth(3)).toContainText(meters.charts.bands.cut);
   await page.keyboard.press('Escape');
@@ -93,7 +92,7 @@ const ROAMING: Intervention[] = [
   { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
 ];
 
-test('a client with a violated session guarantee shows a marker that leads to the evidence @touch @prove', async ({
+test('when a client’s session guarantee is violated, the client shows a marker that leads to the evidence @touch @prove', async ({
   page,
 }) => {
   await atMoment(page, runOf('ap', { interventions: ROAMING }));
@@ -114,7 +113,7 @@ test('a client with a violated session guarantee shows a marker that leads to th
 });
 
 for (const mode of ['ap', 'cp'] as const) {
-  test(`the measures panel under ${mode} passes axe as charts and as tables, in light and dark @touch @prove`, async ({
+  test(`under ${mode}, the metrics panel passes the axe accessibility check as charts and as tables, in both themes @touch @prove`, async ({
     page,
   }) => {
     await openNumbers(page, mode);

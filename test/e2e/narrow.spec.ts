@@ -71,7 +71,9 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 2 }));
   });
 
-  test('a rejected payment names the replica that refused it @prove', async ({ page }) => {
+  test('the result of a rejected payment names the replica that refused it @prove', async ({
+    page,
+  }) => {
     const visit = await cutFree(page);
     await expect(async () => {
       await on.payButton(visit, 'asha', 400).click();
@@ -82,8 +84,7 @@ test.describe('on a 360x640 touch screen', () => {
       await expect(name).toBeVisible();
       expect((await boxOf(name)).right).toBeLessThan(360);
     }
-    // The payment's result row is too narrow for the full name of the replica's site, so tap it to open a panel that
-    // shows the name.
+    // The result row is too narrow for the site's full name, so tap it to open a panel that shows the name.
     await on.ticket(visit, 'asha').getByRole('button').tap();
     await expect(
       on.panel(visit).getByText(placeName(words, 'nariman-point')).first(),
@@ -143,7 +144,7 @@ test.describe('on a 360x640 touch screen', () => {
   });
 
   for (const { id, name } of LANGUAGE_CHOICES) {
-    test(`controls are at least 44 px on the first screen and 24 px in client rows: ${name} @prove`, async ({
+    test(`${name}: controls measure at least 44 px on the first screen, and at least 24 px in the clients’ rows @prove`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);

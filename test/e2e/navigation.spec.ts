@@ -86,7 +86,6 @@ for (const [language, width, height] of [
         await page.goBack();
         await expect(page).toHaveTitle(before);
       }
-      // Click the first control that leads to India: the header link, or else the switch on the map.
       const india = on.destination({ page }, names.india).first();
       await expect(india).toBeInViewport({ ratio: 1 });
       await india.click();
@@ -184,7 +183,7 @@ test('switching maps keeps the mode and traffic level @prove', async ({ page }) 
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('a case study’s gallery tile draws its map once scrolled into view, without waiting for a simulation @prove', async ({
+test('a gallery tile draws its case study’s map as soon as it scrolls into view, without waiting for a simulation @prove', async ({
   page,
 }) => {
   await openFreePlay(page, './?playground');

@@ -40,7 +40,7 @@ test('a second visit works offline, including lazy-loaded modes and languages @p
   await expect(on.button(visit, hi.bar.share)).toBeAttached();
 });
 
-test('a second visit works offline even if the first had no interaction @prove', async ({
+test('a second visit works offline even if the user did nothing during the first @prove', async ({
   page,
 }) => {
   const { address, close } = await served();

@@ -36,7 +36,7 @@ async function spot(page: Page): Promise<Locator> {
 
 for (const way of ['mouse', 'finger'] as const) {
   const tag = way === 'mouse' ? ' @prove' : ' @touch-only @prove';
-  test(`a message on the map can be dropped (and undone), duplicated and held by ${way}${tag}`, async ({
+  test(`using a ${way}, the user can drop a message on the map and undo that, duplicate it and hold it${tag}`, async ({
     page,
   }) => {
     await paying(page);

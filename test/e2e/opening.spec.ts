@@ -156,8 +156,7 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // The intro must reach the cut in fewer than 13 captions. It achieves this by not stopping at every network message,
-  // which would take twice as many presses.
+  // The intro reaches the cut in under 13 captions. Stopping at every network message would take twice as many.
   expect(all.length).toBeLessThan(13);
 });
 
@@ -165,7 +164,7 @@ for (const viewport of [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },
 ]) {
-  test.describe(`without JavaScript, ${viewport.width} x ${viewport.height}`, () => {
+  test.describe(`the page without JavaScript at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, javaScriptEnabled: false });
 
     test('the pre-rendered HTML shows the map, balances, language choices and Skip button @prove', async ({
@@ -193,7 +192,7 @@ for (const viewport of [
   });
 }
 
-test.describe('input on the static first frame, before the script loads', () => {
+test.describe('user input on the prerendered page, before the app’s script has loaded', () => {
   async function beforeScript(page: Page): Promise<{ visit: Visit; letScriptCome: () => void }> {
     let letScriptCome = (): void => undefined;
     const gate = new Promise<void>((resolve) => (letScriptCome = resolve));
@@ -205,7 +204,9 @@ test.describe('input on the static first frame, before the script loads', () => 
     return { visit: { page, words: en, language: 'en' }, letScriptCome };
   }
 
-  test('a selected language is applied once the script loads @touch', async ({ page }) => {
+  test('a language that is selected before the script loads is applied once it has loaded @touch', async ({
+    page,
+  }) => {
     const { visit, letScriptCome } = await beforeScript(page);
     await on.earlyLanguage(visit, 'Hinglish').check({ force: true });
     letScriptCome();
@@ -226,7 +227,9 @@ test.describe('input on the static first frame, before the script loads', () => 
     await expect(on.caption(visit)).toHaveText(CATALOGUES.hi.opening.hello);
   });
 
-  test('an early Skip leads to free play once the script loads @touch @prove', async ({ page }) => {
+  test('pressing Skip before the script loads leads to free play once it has loaded @touch @prove', async ({
+    page,
+  }) => {
     const { visit, letScriptCome } = await beforeScript(page);
     await on.earlySkip(visit).check({ force: true });
     letScriptCome();
@@ -262,7 +265,7 @@ test.describe('the language menu on a phone', () => {
 test.describe('the page on a phone in landscape orientation', () => {
   test.use({ viewport: { width: 640, height: 360 } });
 
-  test('keeps the map over 250 px tall with the controls and dashboard in view @touch-only', async ({
+  test('keeps the map over 250 px tall while the controls and the dashboard stay in view @touch-only', async ({
     page,
   }) => {
     const visit = await on.visit(page);

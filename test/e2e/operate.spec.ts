@@ -71,7 +71,7 @@ test('the dashboard’s report matches the run’s totals, and clicking a count 
   await expect(panel).toContainText(words.operations.of({ n }));
 });
 
-test('clicking a failed test in the fault-test suite (`battery`) opens the run that failed @prove', async ({
+test('clicking a failed test in the list of fault injection tests opens that test’s run @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'strategy', value: 'hasty' }];

@@ -3,7 +3,7 @@ import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
-test('a payment is shown passing through both banks, and the page passes axe @touch', async ({
+test('a payment is shown passing through both banks, and the page passes the axe accessibility check @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('cp', { scenario: 'upi', interventions: [] }), 3_000_000);

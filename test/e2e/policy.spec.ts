@@ -115,7 +115,7 @@ test('the worker’s CSP blocks eval and fetch', async ({ page }) => {
 test.describe('on a host that sends no CSP header', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('the service worker adds the CSP to workers from the second visit on @prove', async ({
+  test('from the second visit on, the service worker adds the Content Security Policy to web worker scripts @prove', async ({
     page,
   }) => {
     const { server, url } = await serveUnderSubPath();

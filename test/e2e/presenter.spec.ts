@@ -85,8 +85,7 @@ test('in free play, a presentation remote steps forward and back through events 
   await expect(play).toBeVisible();
   await page.keyboard.press('1');
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  // Play on, then step back to the moment when the link was cut. The "viewing the past" banner that appears must not
-  // cover the label of the southern side of the partition.
+  // Play on, then step back to the cut. The "viewing the past" banner must not cover the southern side's label.
   const time = page.locator('.time-line');
   const cutAt = (await time.getAttribute('aria-valuenow'))!;
   await play.click();
@@ -156,7 +155,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [name, begin] of Object.entries(BEGINNINGS)) {
-  test(`from ${name}, PageDown alone reaches the end of the guided intro @prove`, async ({
+  test(`starting from ${name}, pressing only PageDown reaches the end of the guided intro @prove`, async ({
     page,
   }) => {
     test.setTimeout(240_000);

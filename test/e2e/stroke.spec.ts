@@ -98,7 +98,9 @@ test('a link-cutting drag is cancelled by Escape, or by dragging back along it @
   await expectCut(visit, MUMBAI_CUTS[0]!.fibres);
 });
 
-test('a second finger cancels a cutting drag @touch-only', async ({ page }) => {
+test('touching with a second finger cancels a drag that would cut links @touch-only', async ({
+  page,
+}) => {
   const visit = await on.freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
   const touch = await finger(page);
@@ -138,8 +140,7 @@ test('a cut that causes no partition reroutes messages, and a toast shows the ex
 
   await draw(mouse(page), await lineAcross(page, ['dadar-sion-rail']));
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
-  // The detour from Nariman Point via Vashi to BKC takes 24.5 + 19.5 = 44 ms. The link that was cut took 20 ms, so the
-  // extra latency is 24 ms.
+  // The detour from Nariman Point via Vashi to BKC takes 24.5 + 19.5 = 44 ms, 24 ms more than the 20 ms cut link.
   const more = {
     via: placeName(words, 'vashi'),
     extra: 24_000,

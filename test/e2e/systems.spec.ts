@@ -16,7 +16,7 @@ const PARTS = '.system-story, .map [data-map-overlay], .side > *, .bar';
 /** Selects the side-by-side view's layout regions, except the maps, which a phone scrolls out of view. */
 const COMPARED_PARTS = '.lanes-head > *:not(h1), .lanes-track, .lanes-ends, .bar';
 
-/** Lists the parts that overlap another, extend beyond the window, or have overflowing text. */
+/** Lists the elements that overlap another, extend beyond the window, or have overflowing text. */
 const overlaps = (page: Page, selector: string): Promise<string[]> =>
   page.locator(selector).evaluateAll((all) => {
     const parts = all

@@ -127,7 +127,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
 });
 
-test('the example run of a quorum violation plays from before the violation, and Back returns to the previous run @prove', async ({
+test('the example run for a quorum violation starts playing before the violation, and Back returns to the previous run @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);

@@ -27,10 +27,7 @@ const look: Intervention = {
   act: { kind: 'check', key: 'wallet' },
 };
 
-/**
- * Client Asha pays just after a partition begins, before the replicas have detected it. Her write's replication
- * messages are lost, so client Ravi gets a stale read.
- */
+/** Client Asha pays before the replicas detect a partition, so her write is not replicated and Ravi's read is stale. */
 const LOST_REPLICATION = runOf('ap', {
   interventions: [
     { kind: 'cut', at: 1_600_000, fibres: ISLAND_CITY },
@@ -104,8 +101,7 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
     await expect(show).toBeFocused({ timeout: 100 });
   }).toPass();
   await page.keyboard.press('Enter');
-  // The missed write was never sent, because the partition had already been detected. No single link dropped it, so
-  // every cut link of the partition is highlighted.
+  // All cut links are highlighted, because the missed write was never sent and so no single link dropped it.
   await expectLit(page, ISLAND_CITY.length);
   await expect(page.getByRole('button', { name: proofEn.backTo({ at: MOMENT }) })).toBeFocused();
   await page.keyboard.press('Escape');
@@ -131,7 +127,7 @@ test('pressing Next after jumping to a violation’s cause resumes the guided in
   await expect(page.getByRole('dialog')).toContainText(visit.words.opening.end);
 });
 
-test('the See why panel and the highlighted map pass axe @touch @prove', async ({ page }) => {
+test('the “See why” panel and the highlighted map pass axe @touch @prove', async ({ page }) => {
   const found: string[] = [];
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const visit = await opened(page, LOST_REPLICATION, language);

@@ -1,7 +1,4 @@
-/**
- * Kills workers at random times and checks that the app recovers. The time that recovery takes depends on the machine,
- * so it is reported but not asserted.
- */
+/** Kills workers at random times and checks recovery. Recovery time varies by machine, so it is only reported. */
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/share/others.ts';
 import { en } from '../../src/i18n/en.ts';
@@ -10,10 +7,7 @@ import { expect, test } from './steps/test.ts';
 
 const KILLS = process.env['PROVE'] ? 20 : 3;
 
-/**
- * A `Worker` with `shownMs`: the `performance.now()` time at which it last sent a complete (`settled`) frame of the
- * displayed run.
- */
+/** A `Worker` with `shownMs`: the `performance.now()` at which it last sent a complete frame of the displayed run. */
 type Watched = Worker & { shownMs?: number };
 
 /** Wraps `Worker` to record every instance, so that a test can terminate one without notifying the page. */

@@ -94,7 +94,7 @@ describe('client retries', () => {
     );
   });
 
-  test('retry delays follow the backoff schedule within 20 %, and the client stops after the last one', () => {
+  test('a client waits within 20 % of each delay in the backoff schedule, and stops after the last retry', () => {
     const { history } = ran(retrying('new'), 20_000, [crash(1000), pays(2000, 'north', 1)]);
     expect(history.map(({ why }) => why)).toEqual(Array(3).fill('replica-down'));
     for (const i of [1, 2]) {
@@ -117,7 +117,7 @@ describe('client retries', () => {
   });
 
   test.each(['same', 'new'] as const)(
-    'a client that is waiting to retry starts no other request (%s id)',
+    'while waiting to retry under the %s id, a client starts no other request',
     (id) => {
       const run = ran(retrying(id), 2500, [crash(1000), pays(2000, 'north', 1)]);
       expect(run.congestion.retrying).toEqual([0]);
@@ -125,7 +125,7 @@ describe('client retries', () => {
     },
   );
 
-  test('under overload with same-id retries, acknowledged payments are debited once and rejected ones never', () => {
+  test('under overload, when retries reuse the request id, each acknowledged payment is debited once and no rejected one is', () => {
     const retry = { backoff: [100, 400, 800, 1600, 3200].map(ms), id: 'same' as const };
     const run = ran(crowded(90, 500, 2499, { serviceMicros: ms(10), retry }), 15_000);
     expect(run.read({ measure: 'requests', retried: true })).toBeGreaterThan(30);
@@ -173,7 +173,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
     expect(paid!.finishedAt).toBeGreaterThan(ms(5000));
   });
 
-  test('the admission queue passes over a client whose previous request is still awaiting a reply', () => {
+  test('skips a client whose previous request is still awaiting a reply', () => {
     const paused: Intervention = { kind: 'pause', at: ms(1000), host: 'north' };
     const run = ran(crowded(3, 100, 3000, { mode: 'ap' }, { waitingRoom: { rate: 1000 } }), 3100, [
       paused,
@@ -183,7 +183,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
   });
 
   test.each(['same', 'new'] as const)(
-    'a cloned simulation continues exactly like the original (retries with %s id)',
+    'a cloned simulation continues exactly like the original when retries use the id policy `%s`',
     (id) => {
       const service = { serviceMicros: ms(10), retry: { backoff: [ms(200), ms(400)], id } };
       const hosts = HOSTS.map((host) => ({
@@ -204,7 +204,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
   );
 });
 
-test('a bounded host queue that counts only client requests rejects the excess instead of letting requests time out', () => {
+test('when a host’s bounded queue counts only client requests, it rejects the excess instead of letting requests time out', () => {
   const [inputs, requests] = (['inputs', 'requests'] as const).map((queueCounts) => {
     const hosts = HOSTS.map((id) => ({ id, site: id, queue: 2, queueCounts }));
     return ran(crowded(60, 500, 8000, { serviceMicros: ms(8) }, { hosts }), 10_000);

@@ -40,7 +40,7 @@ const own = (service: Partial<ServiceSettings>, base = mumbai): Scenario => ({
 describe.each(MODES)(
   'the `asShipped` setting, which applies the real systems’ defaults, in mode %s',
   (mode) => {
-    it('each default of the real systems, applied alone, changes the simulator’s default configuration', () => {
+    it('each of the real systems’ defaults changes the simulator’s configuration even when it is applied alone', () => {
       const settings = writtenOut('mumbai', mode);
       const named = UPSTREAM_DEFAULTS.filter(
         ({ modes, sets }) => modes.includes(mode) && sets !== null,
@@ -72,8 +72,7 @@ describe.each(MODES)(
         expect(
           configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] }),
         ).toEqual(configOf({ scenario, mode }));
-        // `asShippedExceptions` lists the settings with which a scenario overrides the real systems' defaults. The only
-        // ones are the read and write levels of `cassandra-india` under AP.
+        // Only `cassandra-india` under AP overrides the real systems' defaults, in its read and write levels.
         const own = scenario === 'cassandra-india' && mode === 'ap' ? ['read', 'write'] : [];
         expect(asShippedExceptions(runOf({ scenario, mode })).map(({ path }) => path)).toEqual(
           own.map((level) => `services.main.${level}`),
@@ -83,7 +82,7 @@ describe.each(MODES)(
   },
 );
 
-test('asShipped applies the documented defaults of etcd, Cassandra and Dynamo', () => {
+test('the `asShipped` setting applies the documented defaults of etcd, Cassandra and Dynamo', () => {
   expect(shipped({ scenario: 'india', mode: 'cp' })).toMatchObject({
     electionTimeoutMin: 1_000_000,
     electionTimeoutMax: 2_000_000,
@@ -129,7 +128,7 @@ test('with Cassandra’s defaults, hinted handoff waits for its next periodic ru
 });
 
 describe('applying real databases’ defaults (`asShipped`) when some settings are given explicitly', () => {
-  it('`asShipped` (the real systems’ defaults) does not override a value that the scenario sets, or the settings tied to it', () => {
+  it('`asShipped` overrides neither a value that the scenario sets nor the settings that depend on that value', () => {
     const scenario = own({ raft: { heartbeat: 70_000 } });
     expect(shipped({ scenario })).toMatchObject({
       heartbeat: 70_000,
@@ -146,7 +145,7 @@ describe('applying real databases’ defaults (`asShipped`) when some settings a
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ n: 4, stamp: 'client' });
   });
 
-  it('applying real Cassandra’s defaults keeps the read and write levels that the user set in tunable mode', () => {
+  it('Cassandra’s defaults do not override the read and write levels that the user set in tunable mode', () => {
     const settings = [{ path: 'services.main.read', value: 'ALL' }];
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ read: 'ALL', n: 3 });
     // W = 4 needs more than Cassandra's default of three replicas, so N stays at 5.
@@ -177,7 +176,7 @@ const POWER: Scenario = {
   ],
 };
 
-test('with asShipped, a host that loses power forgets a write it acknowledged at ONE', () => {
+test('with the real systems’ defaults (`asShipped`), a host that loses power forgets a write that it acknowledged at ONE', () => {
   const outcomes = (settings: Run['settings']): unknown[] =>
     simulated({ scenario: POWER, settings }, ms(8000)).history.map(({ outcome, data, seen }) => [
       outcome,

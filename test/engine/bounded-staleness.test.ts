@@ -69,7 +69,7 @@ test('clock skew does not change the reported age of a read', () => {
   expect(agesOf([...skewed, ...CUT])).toEqual(agesOf(CUT));
 });
 
-test('the staleness that a read reports allows for a write that it missed because the coordinator crashed before saving it', () => {
+test('when a read misses a write because its coordinator crashed before saving it, the reported staleness covers that write', () => {
   // The write reaches replica `b` but never `c`. Its coordinator `a` crashes before its own disk write completes.
   const timeline: Intervention[] = [
     { kind: 'block', at: SECOND, pairs: [['a', 'c']] },
@@ -87,7 +87,7 @@ test('the staleness that a read reports allows for a write that it missed becaus
   expect(isOlder && asOf(second!)! > first!.finishedAt).toBe(false);
 });
 
-test('bounded staleness is rejected unless every host stores every key', () => {
+test('validation rejects bounded staleness unless every host stores every key', () => {
   for (const sparing of [{ n: 2 }, { perRegion: 1 }, { coordinator: 'outside' }] as const) {
     const { clients, ...rest } = scenarioWith({ darkAfter: SECOND, ...sparing }, []);
     const parsed = parseScenario({ ...rest, clients: clients.slice(0, 1) });

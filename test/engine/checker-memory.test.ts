@@ -23,7 +23,7 @@ test('the checker keeps evidence only for recently superseded versions', () => {
   expect(retired.find(operationId(1, 100))).toBeUndefined();
 });
 
-test('the checker stays small over a long history and still proves a stale read', () => {
+test('the checker’s memory use stays small over a long history, and it still proves a stale read', () => {
   const used = Array.from({ length: 200 }, (_, at) => `A u x ${at} ${at + 1}\nB r x ${at + 1}`);
   const { records } = imported(litmus(`${used.join('\n')}\nC r x 150`))!;
   const checker = new RegisterChecker();
@@ -39,7 +39,7 @@ test('the checker stays small over a long history and still proves a stale read'
   expect(violation.operations.filter((id) => !ids.has(id))).toEqual([]);
 });
 
-test('after a mode switch, a pre-switch version is readable until a newer one is observed', () => {
+test('after a mode switch, a version written before the switch may be read only until a newer one is observed', () => {
   const firstBad = (drawing: string): number => {
     const checker = new RegisterChecker(new PreSwitchVersions());
     const { records } = imported(asciiHistory('update-register', 0, drawing))!;

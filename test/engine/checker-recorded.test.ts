@@ -279,7 +279,7 @@ const verdictOf = (events: readonly HistoryEvent[]): boolean => {
 };
 
 test.each(Object.entries(MUTANTS))(
-  'at least one of the known good and bad histories gets a wrong verdict from a faulty checker that %s',
+  'if a faulty checker %s, it gives a wrong verdict on at least one history whose correct verdict is known',
   (_, mangle) => {
     const known = [...KNOWN_BAD.map(([, , rows]) => rows), ...KNOWN_GOOD.map(([, rows]) => rows)];
     const caught = known

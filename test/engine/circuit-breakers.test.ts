@@ -25,7 +25,7 @@ test('a breaker stays closed below the timeout threshold, and a reply resets the
   expect(letsIn(again, 1)).toBe(true);
 });
 
-test('an open breaker rejects only the requests that need its service', () => {
+test('an open circuit breaker rejects only the requests that need the service that it guards', () => {
   const open = timeouts(3, NO_BREAKERS, 0);
   expect(letsIn(open, 99)).toBe(false);
   expect(entered(open, ['other'], 99)).not.toBeNull();
@@ -39,12 +39,11 @@ test('a half-open circuit breaker admits one trial request, then reopens if that
   expect(letsIn(closeBreaker(trying, 'bank'), 101)).toBe(true);
 });
 
-test('a half-open breaker stays half-open until its own trial request ends', () => {
+test('a half-open circuit breaker stays half-open until its own trial request ends', () => {
   const trying = entered(timeouts(3, NO_BREAKERS, 0), ['bank'], 100)!;
   expect(letsIn(trying, 1000)).toBe(false);
   expect(letsIn(timeouts(1, trying, 110), 1000)).toBe(false);
   expect(letsIn(recordBreakerTimeout(trying, 'bank', TRIAL, SETTINGS, 150), 250)).toBe(true);
-  // The last argument, `false`, says that the earlier trial request is no longer in progress. The half-open breaker
-  // therefore admits a new trial request.
+  // `false` says that the earlier trial request is no longer in progress, so the breaker admits a new one.
   expect(entered(trying, ['bank'], 200, false)).not.toBeNull();
 });

@@ -17,7 +17,6 @@ interface Clocks {
   readonly acts: readonly Intervention[];
 }
 
-/** Measures a run on three fully connected replicas, with one client at each of the first two. */
 function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
   const fibre = (a: string, b: string) =>
     ({ id: `${a}-${b}`, a, b, latency: { kind: 'constant', micros: ms(5) } }) as const;
@@ -93,7 +92,7 @@ describe('stale reads caused by clock errors when Raft serves reads under a leas
     expect(violations.map(({ cause }) => cause.kind)).toEqual(['bug']);
   });
 
-  test('a leader that skips ReadIndex is reported as a bug, even when its clock drifts', () => {
+  test('when a leader skips ReadIndex, the stale read is attributed to a bug, even if the leader’s clock drifts', () => {
     const { violations } = read({ bug: 'read-without-read-index' }, SLOW_LEADER);
     expect(violations.map(({ cause }) => cause.kind)).toEqual(['bug']);
   });
@@ -129,12 +128,15 @@ describe('last-writer-wins with correct and with skewed clocks', () => {
     ['set wrong', { offsets: [-ms(10_000)] }],
     ['slow', { drifts: [-500_000] }],
     ['fast', { drifts: [0, 500_000, 500_000] }],
-  ])('a clock that is %s causes violations and lost writes, attributed to skew', (_, clocks) => {
-    const { violations, lostWrites } = measured({ ...clocks, service: BLIND, acts: asked });
-    expect(violations.length).toBeGreaterThan(0);
-    expect(new Set(violations.map(({ cause }) => cause.kind))).toEqual(new Set(['skew']));
-    expect(new Set(lostWrites.map(({ cause }) => cause))).toEqual(new Set(['skew']));
-  });
+  ])(
+    'a clock that is %s causes violations and lost writes, and both are attributed to clock skew',
+    (_, clocks) => {
+      const { violations, lostWrites } = measured({ ...clocks, service: BLIND, acts: asked });
+      expect(violations.length).toBeGreaterThan(0);
+      expect(new Set(violations.map(({ cause }) => cause.kind))).toEqual(new Set(['skew']));
+      expect(new Set(lostWrites.map(({ cause }) => cause))).toEqual(new Set(['skew']));
+    },
+  );
 
   test('loses no write when the clocks are correct', () => {
     expect(measured({ service: BLIND, acts: asked })).toMatchObject({

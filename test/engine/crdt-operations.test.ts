@@ -68,7 +68,7 @@ test.each(['cp', 'tunable', 'ap'] as const)(
   },
 );
 
-test('a list item can be removed at another replica than the one it was read from, and stays removed after a heal', () => {
+test('a client can read a list item at one replica and remove it at another, and the item stays removed after a heal', () => {
   const add = act(ms(11_000), 'meera', 'list', 'add', { item: 'rangoli' });
   const simulation = played({ timeline: [] }, ms(14_000), [
     { kind: 'cut', at: ms(10_000), fibres: CUT },
@@ -82,7 +82,7 @@ test('a list item can be removed at another replica than the one it was read fro
   expect(shown(simulation, 'list')).toEqual(everywhere([]));
 });
 
-test('a text removal deletes the characters its client saw, even after an insert shifts them', () => {
+test('removing text deletes the characters that the client saw, even after an insert has shifted them', () => {
   const simulation = played({ timeline: [] }, ms(5000), [
     act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये and sweets\nlamps' }),
     { kind: 'invoke', at: ms(2000), client: 'meera', act: { kind: 'check', key: 'page' } },
@@ -210,7 +210,7 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
   }
 });
 
-test('validation rejects overwriting a CRDT, and background workloads that write to a list', () => {
+test('validation rejects a background workload that overwrites a CRDT or writes to a list', () => {
   const [buyer] = merging.clients.filter(({ service }) => service === 'seats');
   const refusedWith = (more: object, service = 'seats'): string | null => {
     const workload = { ...buyer!.workload!, ...more };

@@ -89,7 +89,7 @@ describe('parsing a table of round-trip times between sites', () => {
       'two tables':
         'Source,Mumbai\nDelhi,30\nBengaluru,25\n\nSource,Delhi\nMumbai,30\nBengaluru,40.5',
     }),
-  )('parses to the same latency matrix when written with %s', (_, text) => {
+  )('gives the same latency matrix when the table is written with %s', (_, text) => {
     expect(pasted(text).names.toSorted()).toEqual(CITIES.toSorted());
     expect(pasted(text, CITIES)).toMatchObject({ roundTripsMs: MATRIX, warnings: [] });
   });
@@ -116,7 +116,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ],
     ['a corner that may be a site', 'A,B,C\nB,10\nC,25,20', 'Line 1: is “A” a data centre?'],
     ['no names', '0,30\n30,0', 'No table of round trips'],
-  ])('is rejected, with the location of the error, for %s', (_, text, message) => {
+  ])('the parser rejects %s, with an error that says where the problem is', (_, text, message) => {
     expect(() => pasted(text)).toThrow(message);
   });
 
@@ -133,7 +133,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ]);
   });
 
-  test('treats the top-left cell as a heading, not a site, if the diagonal then holds plausible within-site latencies', () => {
+  test('the top-left cell is read as a heading, not a site, if that puts plausible within-site latencies on the diagonal', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
@@ -153,13 +153,16 @@ describe('parsing a table of round-trip times between sites', () => {
     [[3, 2], undefined],
     [[3, 3, 1], undefined],
     [[2, 2, 2], undefined],
-  ])('warns only if one site holds exactly half of the replicas: %j', (replicas, parameters) => {
-    const sites = replicas.map((n, i) => ({ ...DEFAULT_DECISION.sites[i]!, replicas: n }));
-    const { warnings } = fromFile(JSON.stringify({ version: 1, kind: 'decision', sites }));
-    expect(warnings.find(({ kind }) => kind === 'even-split')?.parameters).toEqual(parameters);
-  });
+  ])(
+    'warns of an even split only if one site holds exactly half of the replicas (replicas per site: %j)',
+    (replicas, parameters) => {
+      const sites = replicas.map((n, i) => ({ ...DEFAULT_DECISION.sites[i]!, replicas: n }));
+      const { warnings } = fromFile(JSON.stringify({ version: 1, kind: 'decision', sites }));
+      expect(warnings.find(({ kind }) => kind === 'even-split')?.parameters).toEqual(parameters);
+    },
+  );
 
-  test('with fifty regions is rejected as too large unless a subset of them is chosen', () => {
+  test('a table of fifty regions is rejected as too large unless a subset of them is chosen', () => {
     const names = [
       'Central India',
       'Singapore',
@@ -204,7 +207,7 @@ describe('the input file for comparing consistency levels (a decision file)', ()
       1,
     );
 
-  test('gets estimates, marked as such, for the round-trip times that it omits', () => {
+  test('round-trip times that the file omits are estimated, and a warning says so', () => {
     const { decision, warnings } = fromFile(
       fileOf({ data: 'Stock', deadline: '250 ms', levels: ['raft'] }),
     );
@@ -230,7 +233,7 @@ describe('the input file for comparing consistency levels (a decision file)', ()
     [{ sites: Array.from({ length: 17 }, (_, i) => ({ id: `s${i}` })) }, /sites.*16/],
     [{ levels: ['QUORUMM'] }, /line 13.*QUORUMM/],
     [{ hours: { off: 8000, storm: 800 } }, 'more than a year'],
-  ])('is rejected if it contains %j', (more, message) => {
+  ])('a decision file that contains %j is rejected', (more, message) => {
     expect(() => fromFile(fileOf(more))).toThrow(message);
   });
 
@@ -241,7 +244,7 @@ describe('the input file for comparing consistency levels (a decision file)', ()
     expect(decodeDecision(encodeDecision(file).slice(0, -9))).toBeNull();
   });
 
-  test('can still be opened from a link made by the first release', () => {
+  test('a decision file can still be opened from a link made by the first release', () => {
     const link = '1.G-hEgF8VSurAqhIYwViTjbGBjpFprE40kAbzTQyAHCNTIA3mj6YlGqQlAA';
     expect(fromFile(decodeDecision(link)!).decision).toMatchObject({
       data: 'money',

@@ -55,7 +55,7 @@ describe(
     ] as const;
 
     test.each(CALCULATED)(
-      'each consistency level’s latency is within 1.5 ms of the calculated value under the failure %s @prove',
+      'under the failure %s, each consistency level’s latency is within 1.5 ms of the calculated value @prove',
       (failure, round, led) => {
         const times = (rounds: number) => round.map((ms) => rounds * ms);
         const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
@@ -84,13 +84,13 @@ describe(
       },
     );
 
-    test('for monetary data, levels that lose writes are ruled out, and latency decides between the rest', () => {
+    test('for monetary data, levels that lose writes are ruled out, and the rest are ranked by latency', () => {
       const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
       expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
       expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
     });
 
-    test('the recommended consistency level changes exactly when the assumed hours of outage pass the reported break-even point', () => {
+    test('the recommended level changes exactly when the assumed outage hours pass the reported break-even point', () => {
       const { rival } = engine.recommend(plan, grid());
       const chosenAt = (hours: number) => {
         const decision = decisionWith({
@@ -126,8 +126,7 @@ describe(
 
     test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
       const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-      // Add a lost write to the fault-free result of LOCAL_QUORUM (row 3). Without that cost it would always be cheaper
-      // than Raft, and there would be no break-even point.
+      // Add a lost write to LOCAL_QUORUM's fault-free result (row 3), or it would always be cheaper than Raft.
       const [calm, ...others] = grid()[3]!;
       const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
       const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
@@ -169,7 +168,7 @@ describe(
   },
 );
 
-test('a run forked from a shared prefix has the same trace hash as one simulated from the start @prove', () => {
+test('a run that branches off another run partway has the same trace hash as one simulated from the start @prove', () => {
   const { run, failures } = plan.rows[0]!;
   const until = FAILURE_SPAN.from + 2_000_000;
   const alone = failures.map((interventions) => {
@@ -215,7 +214,7 @@ test('a witness site without clients counts toward the quorum, and has no availa
 });
 
 test.each([10_000, 5_000_000])(
-  'a decision grid for sixteen arbitrarily named sites gives valid runs with a deadline of %i µs',
+  'comparing consistency levels for sixteen arbitrarily named sites generates valid runs when the deadline is %i µs',
   (deadline) => {
     const names = [
       'Mumbai',
@@ -272,7 +271,7 @@ const CEILINGS = [
 ] as const;
 
 test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
-  'the measured maximum throughput of %s is within 10 % of the value predicted from its message count @prove',
+  'for the %s level, the measured maximum throughput is within 10 % of the value predicted from its message count @prove',
   { timeout: LONG },
   (level, counted) => {
     const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });

@@ -54,13 +54,13 @@ describe('a scripted event in a scenario’s timeline that has an id', () => {
     invariants: [{ name: 'converged', promisedIn: ['hands-off'] }],
   };
 
-  test('has the same effect as one without an id, and no effect when switched off', () => {
+  test('an event with an id has the same effect as one without, and has no effect when it is switched off', () => {
     expect(hashOf(scripted)).toBe(hashOf(having(toCp)));
     expect(hashOf(scripted, { strategy: 'hands-off' })).toBe(hashOf(having()));
     expect(hashOf(scripted)).not.toBe(hashOf(having()));
   });
 
-  test('can be rescheduled by --set, and disabled by a setting in a share link', async () => {
+  test('the event can be rescheduled with `--set`, and disabled by a setting in a share link', async () => {
     const hash = async (run: Run, ...options: string[]) => {
       const printed = await simulate([`#${linkOf(run)}`, '--json', ...options]);
       return JSON.parse(typeof printed === 'string' ? printed : printed.text).traceHash;
@@ -71,7 +71,7 @@ describe('a scripted event in a scenario’s timeline that has an id', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('cancels a strategy’s guaranteed invariant if the strategy turns the entry off and the run turns it back on', () => {
+  test('if a strategy disables the event and the run enables it again, the strategy’s invariant is no longer guaranteed', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -87,7 +87,7 @@ describe('a scripted event in a scenario’s timeline that has an id', () => {
       'timeline.0.service',
     ],
   ])(
-    'validation rejects the overrides %j and reports the kind and path of the problem',
+    'when a run overrides the event with %j, validation fails and reports the kind and path of the problem',
     (settings, kind, path) => {
       expect(problemOf(scripted, settings)).toMatchObject({ kind, path });
     },
@@ -112,7 +112,7 @@ describe('a setting whose value is a list', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('lets a strategy choose the Raft voters, which decide the available side of a partition', () => {
+  test('a strategy can choose the Raft voters, which decide which side of a partition is available', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);
@@ -130,7 +130,7 @@ describe('a setting whose value is a list', () => {
     expect(scenario).toEqual(voting(['a']));
   });
 
-  test('has the host names in it validated, normalised and renamed, like host names elsewhere in a scenario', () => {
+  test('host names in the list are validated, normalised and renamed like any other host name in a scenario', () => {
     expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
       path: `${MEMBERS}.1`,
     });
@@ -198,7 +198,7 @@ describe('a workload whose writes store their send time (`writesTime`)', () => {
   };
 
   test.each(['last-writer', 'greatest'])(
-    'stores each write’s time as its value, so all replicas end with the last write’s time in ms (merge rule: %s)',
+    'under the merge rule %s, each write stores its send time in ms, and all replicas end with the last write’s time',
     (join) => {
       const { simulation } = played(rider, { [`${KEYS}.join`]: join });
       const last = Math.floor(simulation.history.at(-1)!.invokedAt / 1000);
@@ -212,7 +212,7 @@ describe('a workload whose writes store their send time (`writesTime`)', () => {
     ['payMax', { [`${WORKLOAD}.payMax`]: 5 }],
     ['blind', { [`${WORKLOAD}.removeShare`]: 0.5, [`${KEYS}.join`]: 'greatest' }],
   ])(
-    'is rejected with an error in its field `%s` when combined with the settings %j',
+    'validation reports an error in the workload’s field `%s` when the run has the settings %j',
     (field, settings) => {
       expect(problemOf(rider, settings)).toMatchObject({ path: `${WORKLOAD}.${field}` });
     },

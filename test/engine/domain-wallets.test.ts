@@ -12,10 +12,7 @@ describe('domain invariant checks on a wallet that starts with Rs 100', () => {
     | readonly [id: number, 'pay' | 'add', amount: number]
     | readonly [id: number, 'write' | 'read' | 'ok' | 'failed'];
 
-  /**
-   * Builds a history out of `steps` and checks the wallet invariants on it. Every operation in that history sees the
-   * initial balance of 100, so none sees the effect of another.
-   */
+  /** Checks the wallet invariants on a history of `steps`, in which every operation sees the initial balance of 100. */
   function judgedAfter(...steps: readonly Step[]) {
     const history = new History();
     for (const [id, kind, amount = 0] of steps) {
@@ -96,7 +93,7 @@ describe('wallet invariants in a simulated run', () => {
       ms(8000),
     );
 
-  test('under AP, payments on both sides of a partition update the same version (double booking) and exceed the balance', () => {
+  test('under AP, payments on both sides of a partition update the same version and together exceed the balance', () => {
     const { doubleBooking, overselling, negative } = domainOfRun(paid('ap', 400, 300));
     expect(doubleBooking!.first).toMatchObject({ at: 1, blame: [0], of: 'wallet' });
     expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 700, expected: 600 });
@@ -104,12 +101,12 @@ describe('wallet invariants in a simulated run', () => {
     expect(negative!.verdict).toBe('ok');
   });
 
-  test('under AP, payments within the balance still update the same version (double booking), but do not overspend', () => {
+  test('under AP, payments that together fit the balance cause double booking (they update one version) but no overspending', () => {
     const { doubleBooking, overselling } = domainOfRun(paid('ap', 100, 200));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['violated', 'ok']);
   });
 
-  test('CP: payments during a partition neither double-book nor oversell', () => {
+  test('under CP, payments during a partition cause neither double booking nor overselling', () => {
     const { doubleBooking, overselling } = domainOfRun(paid('cp', 400, 300));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['ok', 'ok']);
     expect(overselling!.checked).toBe(1);

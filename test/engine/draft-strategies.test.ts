@@ -18,10 +18,7 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/**
- * A scenario whose strategies (named sets of settings) refer to ids of clients, hosts, sites and so on, in every place
- * where a setting can hold an id.
- */
+/** A scenario whose strategies (named sets of settings) use an id in every place where a setting can hold one. */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -87,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a key whose strategy settings apply by name prefix keeps them when it is renamed to a name without that prefix', () => {
+test('if a key is renamed and loses its prefix, it keeps the strategy settings that applied to that prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {
@@ -129,7 +126,7 @@ test('removing a key, service or client drops the strategy settings that name it
   expect(bare.invariants?.flatMap(({ promisedIn }) => promisedIn)).not.toContain('say-how-old');
 });
 
-test('a strategy’s setting path such as `clients.2.deadline` is renumbered when its item moves in the list', () => {
+test('when an item moves in its list, a strategy’s setting path such as `clients.2.deadline` is renumbered', () => {
   const { timeline } = played;
   const client = merging.clients.findIndex(({ id }) => id === 'kabir');
   const act = timeline.findIndex(({ kind }) => kind === 'heal');

@@ -35,7 +35,7 @@ test('sequential overwrites are not reported as lost writes when there are fewer
   }
 });
 
-test('a client that cannot reach its replica does not count against an AP system’s availability', () => {
+test('when a client cannot reach its replica, its request does not count against an AP system’s availability', () => {
   const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ['indore-mumbai'] };
   const asked = india.clients.map(({ id }, i) => check(ms(4000 + 100 * i), id));
   const simulation = simulated(
@@ -55,8 +55,7 @@ test('in random bug-free runs, a violation is attributed only to faults that rea
     const main = scenario.services['main']!;
     const duration = ms(5000 + ((seed * 7919) % 50_000));
     const timeline = scenario.timeline.filter(({ at }) => at < duration);
-    // Vary the configuration by seed: make some Raft replicas non-voting, and on odd seeds store each Dynamo key on a
-    // single replica.
+    // Vary the setup by seed: some Raft replicas do not vote, and on odd seeds each Dynamo key has one replica.
     const members = main.hosts.filter((_, i) => (i + seed) % 3 > 0);
     const raft = { ...main.raft, ...(members.length > 0 && { members }) };
     const dynamo = seed % 2 === 0 ? main.dynamo : { ...main.dynamo, n: 1 };

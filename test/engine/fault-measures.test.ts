@@ -40,7 +40,7 @@ function causeOf(simulation: Simulation): unknown {
   return violations[0]!.cause;
 }
 
-test('when a blocked pair of hosts makes a read stale, the cause names the two hosts between which the write was dropped', () => {
+test('when blocking messages between two hosts makes a read stale, the reported cause names those hosts', () => {
   const simulation = play(3000, [
     pairs('block', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -52,7 +52,7 @@ test('when a blocked pair of hosts makes a read stale, the cause names the two h
   expect(died.every(({ from, to }) => from === NARIMAN && to === ANDHERI)).toBe(true);
 });
 
-test('a stale read on a host isolated by message blocks is attributed to them, even if no write was sent to that host', () => {
+test('when message blocks isolate a host, a stale read there is attributed to the blocks, even if no write was sent to it', () => {
   const simulation = play(3500, [
     pairs('block', 1000, ...allOf('andheri')),
     pay(2500, 'asha'),
@@ -66,7 +66,7 @@ test('a stale read on a host isolated by message blocks is attributed to them, e
   });
 });
 
-test('a stale read caused by holding back a message is attributed to that held message', () => {
+test('when holding back a message causes a stale read, the read is attributed to that held message', () => {
   const acts = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -77,14 +77,13 @@ test('a stale read caused by holding back a message is attributed to that held m
   const simulation = play(3500, acts);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
-  // `lag` is the time from the write reaching the first replica (by 2,050 ms) to the stale reply (at about 2,302 ms),
-  // so a little over 250 ms.
+  // `lag` runs from the write reaching the first replica (by 2,050 ms) to the stale reply (about 2,302 ms).
   expect(cause.lag).toBeGreaterThan(240 * MS);
   expect(cause.lag).toBeLessThan(300 * MS);
   expect(simulation.history.at(-1)!.seen?.data).toBe(500);
 });
 
-test('a read that reaches a paused replica before a write does is stale, and the cause is reported as the pause', () => {
+test('when a read reaches a paused replica before a write does, the read is stale and the pause is reported as the cause', () => {
   const simulation = play(3500, [
     { kind: 'pause', at: 1995 * MS, host: 'andheri' },
     pay(2000, 'asha'),
@@ -94,7 +93,7 @@ test('a read that reaches a paused replica before a write does is stale, and the
   expect(causeOf(simulation)).toMatchObject({ kind: 'lag', waited: 'paused' });
 });
 
-test('clock skew: last-writer-wins discards a payment in favour of one that completed before it began', () => {
+test('with clock skew, last-writer-wins discards a payment in favour of an earlier one that had already completed', () => {
   const simulation = play(
     12_000,
     [
@@ -131,7 +130,7 @@ test('a request to a paused replica counts toward neither total nor sticky avail
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 
-test('a request counts toward majority availability only if its replica can reach a majority', () => {
+test('a request counts toward the `majority` availability metric only if its replica can reach a majority', () => {
   const reach = (...list: [string, string][]): number =>
     play(4000, [pairs('block', 1500, ...list), pay(2000, 'asha')]).measures().formal.majority
       .closed;
@@ -161,7 +160,7 @@ test('a paused replica is ignored when checking that replicas agree, and catches
   expect(resumed.held(ANDHERI, 'wallet')?.data).toBe(500);
 });
 
-test('a client moved across a partition uses its new host', () => {
+test('a client that is moved to the other side of a partition uses its new host', () => {
   const simulation = play(5000, [
     { kind: 'cut', at: 1400 * MS, fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'] },
     { kind: 'move', at: 1500 * MS, client: 'asha', host: 'andheri' },

@@ -56,7 +56,7 @@ describe.each(MODES)('interventions, such as faults, in mode %s', (mode) => {
     expect(live.faults).toEqual(scripted.faults);
   });
 
-  test('a clone taken at any point among the faults ends with the same hash and measures @prove', () => {
+  test('cloning the run at any point during the faults gives the same final hash and metrics @prove', () => {
     const straight = createSimulation(run(mode));
     const forks: Simulation[] = [];
     for (let at = 1.7 * SECOND; at < 9 * SECOND; at += FORK_EVERY) {
@@ -125,7 +125,7 @@ test('an intervention of any kind is rejected if it would change nothing', () =>
     refused({ kind: off, at: now(), pairs });
     done({ kind: on, at: now(), pairs });
     refused({ kind: on, at: now(), pairs });
-    // Pairs are directed: the reverse direction is a separate pair.
+    // Host pairs are directed, so the fault on one direction does not apply to the reverse direction.
     refused({ kind: off, at: now(), pairs: [['worli', 'bkc']] });
     done({ kind: on, at: now(), pairs: [...pairs, ['worli', 'bkc']] });
     done({ kind: off, at: now(), pairs });
@@ -208,7 +208,7 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
 );
 const schedules = fc.array(anything, { minLength: 4, maxLength: 14 });
 
-test('a run with random faults has the same hash when cloned or replayed from its link @prove', () => {
+test('a run with random faults ends with the same hash when it is cloned, and when it is replayed from its share link @prove', () => {
   forAll(RUNS, fc.constantFrom(...MODES), schedules, fc.nat(1000), at, (mode, acts, seed, when) => {
     const ordered = acts.toSorted((a, b) => a.at - b.at);
     const faultyRun = run(mode, ordered, seed);

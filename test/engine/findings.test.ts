@@ -48,7 +48,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
     expect(report.invariants.map(({ breaches }) => breaches)).toEqual([0, 0]);
   });
 
-  test('money that is debited after its payment has already failed counts as lost, not as in transit', () => {
+  test('when money is debited after its payment has already failed, it counts as lost, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
     // Find the Raft leader of the service that coordinates the payment. The test delays this leader's debit request
@@ -83,7 +83,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
     [5200, [{ account: KABIR, rupees: 200, balance: -200 }]],
     [5000, []],
   ])(
-    'reports an overdraft only if a saga cancels a credit that was already spent (payee pays Rs %i)',
+    'an overdraft is reported only if a saga cancels a credit that was already spent (payee pays Rs %i)',
     (amount, spentCredits) => {
       // The credit's reply is lost, so the saga cancels it, but the payee spends the money first.
       const acts: Intervention[] = [
@@ -185,7 +185,7 @@ describe('which invariants a run report marks as guaranteed', () => {
   });
 });
 
-test('lists each request that was skipped because its client was still waiting for a reply', () => {
+test('the run report lists each request that was skipped because its client was still waiting for a reply', () => {
   const acts = [
     pays(1000, 'east', 1),
     reads(1000, 'east'),

@@ -14,7 +14,7 @@ const scenario = {
   clients: microservices.clients.slice(0, 2),
 };
 
-/** A run in which `client` orders food at 1 s, so the saga calls the kitchen at 6 s. Client Kabir's dish is sold out. */
+/** A run in which `client` orders food at 1 s, so the saga calls the kitchen at 6 s. Kabir's dish is sold out. */
 function order(client: string, strategy: string | null, ...faults: Intervention[]): Run {
   const change = { kind: 'pay', amount: 200 } as const;
   const act = { kind: 'change', key: `pay:${client}`, change } as const;
@@ -38,7 +38,7 @@ test('a saga stage with a delay stays in progress for that time, then makes its 
   expect(Math.floor((cook!.askedAt - charge!.answer!.at) / ms(100))).toBe(50);
 });
 
-test('a saga’s call that is lost in the network eventually takes effect if retries are enabled, and never does otherwise', () => {
+test('when the network loses a saga’s call, the call eventually takes effect only if retries are enabled', () => {
   const unfed = { applied: ['charge'], notApplied: ['cook'] };
   const once = simulated(order('meera', 'dual-write', ...off('kitchen')));
   expect(count(once, unfed)).toBe(1);
@@ -47,7 +47,7 @@ test('a saga’s call that is lost in the network eventually takes effect if ret
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a saga call that was compensated counts as not applied; a call to a crashed service is neither applied nor not applied', () => {
+test('a compensated saga call matches the `notApplied` filter; a call to a crashed service matches neither it nor `applied`', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);
@@ -60,7 +60,7 @@ test.each([
   ['no-key', 1, 4600],
   [null, 0, 4800],
 ])(
-  'with the strategy %s, a retry sent before a slow reply arrives causes %i duplicate charges',
+  'with the strategy %s, when a client retries before a slow reply arrives, the number of duplicate charges is %i',
   (strategy, twice, balance) => {
     const slow = {
       kind: 'set',

@@ -108,7 +108,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     });
   });
 
-  test('a dual write, which gives up on the credit after a timeout, acknowledges every payment but loses money', () => {
+  test('with a dual write, which abandons the credit on timeout, every payment is acknowledged but money is lost', () => {
     expect(played(shop(own(dualWrite), [...PAYMENTS, ...CUT]))).toMatchObject({
       answers: ['ok', 'ok', 'ok'],
       stages: ['paid', 'abandoned', 'abandoned'],
@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment that would exceed the limit on money at risk is sent to the stage named by `onExceeded`', () => {
+  test('when a payment would exceed the limit on money at risk, it moves to the stage named by `onExceeded`', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -130,7 +130,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(answers({ each: 100 })).toEqual(['ok', 'returned', 'returned']);
   });
 
-  test('a call repeated in the next stage gets its own timeout', () => {
+  test('when the next stage of a payment repeats a call, the repeated call gets its own timeout', () => {
     const again = { call: ['credit'], timeout: ms(800), onOk: 'paid', onDeclined: 'refunding' };
     const twice = outbox(
       { ...again, onTimeout: 'again' },
@@ -196,7 +196,7 @@ describe('a checkout saga that reserves an item from a ledger, then charges for 
   const buys = (at: number, amount: number) => asks(at, { kind: 'pay', amount });
 
   test.each(['cp', 'ap'] as const)(
-    'releases the item of an unpaid order under %s, even after a later order reserved another',
+    'in mode %s, the saga releases an unpaid order’s item even if a later order has since reserved another item',
     (mode) => {
       const orders = [buys(3000, 5000), buys(6500, 100), buys(20_000, 100), buys(22_000, 100)];
       const run = played(shop(own(checkout), [...orders, ...CUT], store(mode)));
@@ -273,7 +273,7 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
   });
 
   test.each([en, hiLatn, hi])(
-    'the error message names the path and the bad value in language %#',
+    'in language number %#, the error message names the path and the bad value',
     (words) => {
       const sentence = (path: string, value: string): string => {
         const problem = problemOf(path, value)!;
@@ -290,7 +290,7 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
   );
 });
 
-test('stage and call names are normalised for case and surrounding spaces', () => {
+test('in a multi-step payment’s definition, the names of stages and calls ignore letter case and surrounding spaces', () => {
   const typed = outbox({ call: ['Credit'], onOk: ' PAID' });
   expect(respelledRun(runWith(shop(own(typed))))).toEqual(runWith(shop(own(outbox()))));
 });

@@ -83,7 +83,7 @@ test('inspecting a Dynamo replica lists its versions and its hints for suspected
   }
 });
 
-test('suspected replicas are listed by index, not in the order they went silent', () => {
+test('the inspector lists suspected replicas by index, not in the order in which they went silent', () => {
   const nodes = new bareDynamo.Cluster(3);
   nodes.run(1_000_000, bareDynamo.groups([0, 1], [2]));
   nodes.run(1_000_000, bareDynamo.groups([0], [1], [2]));

@@ -24,8 +24,7 @@ test('a background write does not delay sends, and the replica is notified after
     '200 0 sends b to 1',
     '300 0 sends c to 1',
     '600 0 sends after a to 1',
-    // Records b and c reach the disk in the same sync. The replica is notified only of the last one, c, so there is no
-    // "after b" message.
+    // Records b and c share one sync, and the replica is notified only of the last, so "after b" is never sent.
     '1100 0 sends after c to 1',
   ]);
   expect(heard).toEqual([false, false, false, 'a', 'c']);
@@ -41,7 +40,7 @@ test('with an instant disk, a background write is durable at once and raises no 
   expect(heard).toEqual([true]);
 });
 
-test('a replica gets no `synced` event for a write lost in a crash, and while paused gets the event only on resume', () => {
+test('a replica gets no `synced` event for a write lost in a crash, and a paused replica gets the event only on resume', () => {
   const plan = at({
     100: (_state, _input, out) => out.persistMeanwhile(record('lost')),
     3000: (_state, _input, out) => out.persistMeanwhile(record('kept')),

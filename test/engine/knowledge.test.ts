@@ -27,7 +27,7 @@ function unlike(...copies: readonly ReplicaView[]): CrdtConsistencyMeter['unlike
   return knowledge.unlike;
 }
 
-/** Finds two version vectors whose hashes (`markOf`) collide, which takes a few hundred thousand tries. */
+/** Finds two version vectors whose hashes (`mergeHashOf`) collide, which takes a few hundred thousand tries. */
 function collidingVectors(): readonly [VersionVector, VersionVector] {
   const seen = new Map<number, VersionVector>();
   for (let time = 1; ; time++) {
@@ -38,7 +38,7 @@ function collidingVectors(): readonly [VersionVector, VersionVector] {
   }
 }
 
-test('two different values are not reported as a conflict just because their version vectors’ hashes collide', () => {
+test('when the hashes of two different version vectors collide, their differing values are not reported as a conflict', () => {
   const [one, other] = collidingVectors();
   expect(mergeHashOf(one)).toBe(mergeHashOf(other));
   expect(unlike(fakeReplica(one, 5), fakeReplica(other, 6))).toBeNull();

@@ -1,4 +1,4 @@
-/** A request that hits a configured limit counts as failed; one refused for lack of funds as `declined`. */
+/** Tests that a request that hits a configured limit is `failed`, while one that lacks funds is `declined`. */
 import { describe, expect, test } from 'vitest';
 import { findingWarnings } from '../../src/cli/findings-text.ts';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
@@ -33,14 +33,14 @@ test('a payment above the spending limit that applies during partitions fails an
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
-test('a single payment above the partition spending limit fails even when there is no partition', () => {
+test('a payment larger than the spending limit meant for partitions fails even when there is no partition', () => {
   const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
   const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
   expect(answers).toEqual(['failed partition-limit', 'ok']);
 });
 
 test.each(['wallet', 'ledger'] as const)(
-  'in CP mode, a %s declines a payment above its balance, but lets a negative `add` take it below zero',
+  'in CP mode, a %s declines a payment that exceeds its balance, but lets an `add` of a negative amount overdraw it',
   (kind) => {
     const { simulation, answers } = reported(triangle({ mode: 'cp', keys: { stock: { kind } } }), [
       pays(2000, 'east', 901),
@@ -55,7 +55,7 @@ test.each(['wallet', 'ledger'] as const)(
 describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares' }])(
   'a total split into per-replica spending shares, with the data type $kind',
   (keys) => {
-    test('a payment above the local share fails, and one above the total is declined', () => {
+    test('a payment larger than the replica’s share fails, and one larger than the total is declined', () => {
       const { answers } = reported(merged(keys), [pays(100, 'east', 301), pays(200, 'east', 901)]);
       expect(answers).toEqual(['failed share-limit', 'declined insufficient']);
     });
@@ -92,7 +92,7 @@ test.each([{}, { join: 'last-writer' as const }])(
 );
 
 test.each(['ap', 'cp'] as const)(
-  'a write to a text at its maximum size fails and reports the size limit under %s',
+  'under %s, a write to a text value that is already at its maximum size fails and reports the limit',
   (mode) => {
     const scenario = merged({ kind: 'text' }, 0);
     scenario.services['main']!.mode = mode;

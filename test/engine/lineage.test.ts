@@ -8,7 +8,7 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
   );
 }
 
-test('in the version graph, a parent reported late is linked to the existing descendants', () => {
+test('when a version’s parent is reported late, it becomes an ancestor of that version’s existing descendants too', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(3, 2);

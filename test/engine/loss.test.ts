@@ -50,15 +50,14 @@ describe.each(['cp', 'tunable'] as const)(
       measured(mode, 0.02, 'datagram'),
     ];
 
-    test('over TCP, barely affects availability and median latency, but raises p99', () => {
+    test('with TCP transport, availability and median latency barely change, but p99 latency rises', () => {
       expect(answered(calm)).toBe(1);
       expect(answered(lossy)).toBeGreaterThan(0.998);
       expect(lossy.latency.write.p50).toBeLessThan(calm.latency.write.p50! + 5 * MS);
-      // Retransmissions raise the p99 latency by more than 20 ms.
       expect(lossy.latency.write.p99).toBeGreaterThan(calm.latency.write.p99! + 20 * MS);
     });
 
-    test('over datagrams, lowers availability below 99 percent', () => {
+    test('with datagram transport, availability falls below 99 percent', () => {
       expect(answered(gone)).toBeLessThan(0.99);
     });
   },

@@ -1,7 +1,4 @@
-/**
- * Majority availability: a request must succeed if it can reach a majority of Raft's current voters, or of the key's
- * Dynamo replicas.
- */
+/** Majority availability: a request must succeed if it can reach a majority of Raft voters or of its key's replicas. */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, ServiceSettings } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
@@ -31,7 +28,6 @@ function cutOff(service: Partial<ServiceSettings>, timeline: readonly Interventi
     const own = simulation.history.filter((record) => record.client === index);
     return own.filter(({ outcome }) => outcome === 'ok').length / own.length;
   };
-  // Client Asha is on the southern side of the partition, client Ravi on the northern side.
   return { formal, south: of('asha'), north: of('ravi'), simulation };
 }
 
@@ -44,7 +40,7 @@ describe('majority availability under Raft counts only voters', () => {
   });
 
   test.each(['joint', 'single-server'] as const)(
-    'uses the new voters after a membership change during the run (%s change)',
+    'after a %s membership change during the run, majority availability counts the new voters',
     (way) => {
       const hosts = [...SOUTH, 'vashi'];
       const named: Intervention = { kind: 'members', at: ms(1000), service: 'main', hosts };
@@ -54,7 +50,7 @@ describe('majority availability under Raft counts only voters', () => {
     },
   );
 
-  test('during joint consensus, a majority of only one configuration does not count', () => {
+  test('during joint consensus, a side does not count as a majority if it has a majority in only one of the two configurations', () => {
     // The membership change comes after the partition, so the northern leader starts it but cannot complete it.
     const hosts = [...SOUTH, 'bkc'];
     const named: Intervention = { kind: 'members', at: ms(3000), service: 'main', hosts };
@@ -71,14 +67,17 @@ describe('majority availability under Dynamo counts only the key’s replicas', 
     { dynamo: { n: 3 } },
     { dynamo: { coordinator: 'outside' as const } },
     { dynamo: { n: 1 } },
-  ])('with the settings %o', ({ dynamo }) => {
-    const levels = { mode: 'tunable', read: 'QUORUM', write: 'QUORUM', dynamo } as const;
-    const { formal, south, north, simulation } = cutOff(levels);
-    const [keepers] = simulation.deciders('main', 'wallet', []);
-    expect(keepers).toEqual(simulation.keepers('main', 'wallet'));
-    const here = keepers!.filter((host) => SOUTH.includes(host)).length;
-    const southDecides = here * 2 > keepers!.length;
-    expect([south, north]).toEqual(southDecides ? [1, 0] : [0, 1]);
-    expect(formal.majority).toEqual({ answered: 12, closed: 12 });
-  });
+  ])(
+    'with the settings %o, only the side that has a majority of the key’s replicas is available',
+    ({ dynamo }) => {
+      const levels = { mode: 'tunable', read: 'QUORUM', write: 'QUORUM', dynamo } as const;
+      const { formal, south, north, simulation } = cutOff(levels);
+      const [keepers] = simulation.deciders('main', 'wallet', []);
+      expect(keepers).toEqual(simulation.keepers('main', 'wallet'));
+      const here = keepers!.filter((host) => SOUTH.includes(host)).length;
+      const southDecides = here * 2 > keepers!.length;
+      expect([south, north]).toEqual(southDecides ? [1, 0] : [0, 1]);
+      expect(formal.majority).toEqual({ answered: 12, closed: 12 });
+    },
+  );
 });

@@ -24,14 +24,14 @@ function outcomesOf(interventions: Intervention[]) {
   };
 }
 
-test('a rejection injected by the user fails only the next request', () => {
+test('a rejection that the user injects makes only the next request fail', () => {
   expect(outcomesOf([answer(), PAYS, checks(1500)])).toEqual({
     answers: ['failed', 600],
     violations: [],
   });
 });
 
-test('a reply injected by the user is no violation if it holds the current value', () => {
+test('a reply that the user injects causes no violation if it holds the current value', () => {
   expect(outcomesOf([answer(500), PAYS, checks(1500)])).toEqual({
     answers: [500, 500],
     violations: [],
@@ -57,7 +57,7 @@ test('an injected reply is not sent while the client’s host is down', () => {
   expect(outcomesOf([answer(123), down, checks(1500)]).answers).toEqual(['failed']);
 });
 
-test('injecting a reply is rejected if it repeats the pending one or does not suit the key’s data type', () => {
+test('an injected reply is rejected if the same reply is already pending, or if it does not suit the key’s data type', () => {
   const simulation = simulated(runWith([answer(5)]), ms(1000));
   expect(simulation.intervene({ ...answer(5), at: ms(1001) })).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene({ ...answer(), at: ms(1001) })).toBeNull();
@@ -69,7 +69,7 @@ test('injecting a reply is rejected if it repeats the pending one or does not su
   });
 });
 
-test('with random injected replies under load, a clone has the same hash and measures as the original', () => {
+test('when random replies are injected under load, a cloned simulation has the same hash and metrics as the original', () => {
   const acts = fc.array(
     fc.record(
       {

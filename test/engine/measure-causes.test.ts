@@ -2,10 +2,7 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-/**
- * The fields by which a violation's cause names the first replication message of a test: message id 1, sent from
- * replica 0 to replica 1.
- */
+/** How a violation's cause names a test's first replication message: id 1, sent from replica 0 to replica 1. */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
 
 function onlyViolation(harness: MeasureHarness): FoundViolation {
@@ -48,7 +45,7 @@ test('attributes a stale read to a partition when the write was stored as a hint
   });
 });
 
-test('attributes a stale read to lag when the replication message was still in flight', () => {
+test('a stale read is attributed to lag when the replication message was still in flight', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   const copy = harness.send(paid, 0, 1, 30_000);
@@ -59,7 +56,7 @@ test('attributes a stale read to lag when the replication message was still in f
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'lag', lag: 24_999, missed: paid });
 });
 
-test('still attributes a stale read to lag if a partition drops the message afterwards', () => {
+test('when a partition drops a late message after the stale read, the read is still attributed to lag', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   const copy = harness.send(paid, 0, 1, 30_000);
@@ -84,7 +81,7 @@ test('attributes a stale read to overload when a full queue rejected the replica
   expect(onlyCause(harness).kind).toBe('overload');
 });
 
-test('attributes a stale read to skew when the write arrived but lost to an earlier write’s timestamp', () => {
+test('a stale read is attributed to clock skew if the write arrived but an earlier write had a later timestamp', () => {
   const harness = new MeasureHarness();
   // Replica 1's clock is a minute ahead.
   const ahead = harness.write(1, 100, 61_000_000);
@@ -94,7 +91,7 @@ test('attributes a stale read to skew when the write arrived but lost to an earl
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'skew', missed: behind });
 });
 
-test('attributes a stale read to skew when the coordinator itself discarded the later write', () => {
+test('attributes a stale read to clock skew when the coordinator itself discarded the later write', () => {
   const harness = new MeasureHarness();
   harness.pay(0, 61_000_000);
   harness.pay(0, 2_000_000);
@@ -112,7 +109,7 @@ test('attributes a stale read to a crash that erased the replicated write', () =
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'crash', missed: paid });
 });
 
-test('attributes a stale read to a crash of the write’s only holder before replication', () => {
+test('if the only replica holding a write crashes before replicating it, a stale read is attributed to the crash', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.crash(0);
@@ -132,7 +129,7 @@ test('attributes a stale read to a lost hint only if the hint was for the servin
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('if several replicas answered a stale read, the reported cause is at the replica that the write should have reached first', () => {
+test('when several replicas answered a stale read, the cause is taken from the one that the write would have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

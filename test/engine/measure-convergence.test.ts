@@ -26,8 +26,7 @@ test('a replica counts as converged if it holds a newer write instead of the ver
   const newer = harness.pay(1);
   expect(harness.measures().convergedAt).toBeNull();
   harness.deliver(harness.send(newer, 1, 2));
-  // Replicas converge once each has the version that was newest at the heal, or a later one. Replica 0 has that
-  // version, and the others now have `newer`.
+  // Each replica needs the newest version as of the heal, or a later one. Replica 0 has it; the others have `newer`.
   expect(harness.measures().convergedAt).toBe(harness.now);
 });
 
@@ -67,7 +66,7 @@ test('in a run without a heal, convergence is checked only in the last ten secon
   expect(harness.measures().convergedAt).toBe(50_000_000);
 });
 
-test('convergence after a heal resets the current violation count but not the run’s total', () => {
+test('when replicas converge after a heal, the current violation count is reset but the run’s total is not', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   harness.pay(0);

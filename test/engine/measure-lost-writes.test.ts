@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-test('after a partition heals, last-writer-wins loses the other side’s payments', () => {
+test('after a partition heals, last-writer-wins loses the payments made on one side', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   const south = harness.pay(0);
@@ -40,7 +40,7 @@ test('a write replaced by its descendant is not lost', () => {
   expect(harness.measures().agree).toBe(true);
 });
 
-test('an acknowledged write discarded because its timestamp is lower is reported as lost to clock skew', () => {
+test('when an acknowledged write is discarded for its lower timestamp, it is reported as lost to clock skew', () => {
   const harness = new MeasureHarness();
   const ahead = harness.pay(1, 61_000_000);
   for (const to of [0, 2]) harness.deliver(harness.send(ahead, 1, to));

@@ -42,7 +42,7 @@ test('the side of a partition with a majority of the voters is the available one
 });
 
 test.each(['joint', 'single-server'] as const)(
-  'a %s membership change moves the majority to the other side of the partition',
+  'with the %s method, a membership change moves the majority to the other side of the partition',
   (membership) => {
     const raft = { members: [...SOUTH, 'bkc'], membership };
     const simulation = cutOff(raft, [members(ms(2000), ALL)]);

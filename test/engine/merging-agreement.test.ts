@@ -6,7 +6,7 @@ import { isolation, pays, reported, triangle } from './small.ts';
 const held = (run: Simulation) => run.replicas.map(({ slot }) => run.held(slot, 'stock')!.data);
 
 test.each(['ledger', 'counter'] as const)(
-  'a %s converges when its coordinator crashes before persisting a change',
+  'the replicas of a %s converge even if the coordinator crashes before persisting a change',
   (kind) => {
     const scenario = triangle({ keys: { stock: { kind, join: 'merge' } } });
     for (const host of scenario.hosts) host.disk = { kind: 'constant', micros: ms(200) };
@@ -21,8 +21,7 @@ test.each(['ledger', 'counter'] as const)(
       isolation('block', 1150, 'north'),
       { kind: 'restart', at: ms(1200), host: 'north' },
       pays(2000, 'north', 7),
-      // Reconnect the replicas one pair at a time, so that `north` and `east` end up with the same version vector after
-      // merging in different orders.
+      // Reconnect one pair at a time, so that `north` and `east` reach one version vector by different merge orders.
       isolation('unblock', 3000, 'north', ['west']),
       isolation('unblock', 6500, 'east', ['north']),
       isolation('unblock', 9000, 'east', ['west']),

@@ -8,7 +8,7 @@ const { hosts } = merging.services['shared']!;
 /** The client at each host, in replica order. */
 const FRIENDS = ['meera', 'kabir', 'divya'];
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
-/** The indices into CABLES of each host's links, in replica order. */
+/** The links at each host, in replica order. */
 const AROUND = [
   [0, 1],
   [0, 2],
@@ -43,7 +43,7 @@ const shown = (simulation: Simulation, key: string) =>
 const everywhere = (text: string) => hosts.map(() => text);
 
 test.each([1, 2, 3, 4, 5, 6])(
-  'a partitioned leader’s uncommitted writes do not displace acknowledged ones after a switch to AP: seed %i',
+  'after a switch to AP, a partitioned leader’s uncommitted writes do not replace acknowledged ones (seed %i)',
   (seed) => {
     const run = started('shared', 'cp', seed);
     run.replay(act(ms(3000), 'meera', 'list', 'add', 'diyas'));
@@ -96,7 +96,7 @@ test.each([1, 2, 3])(
   },
 );
 
-test('seats split into per-replica shares are never oversold across a switch to CP and back', () => {
+test('when seats are split into per-replica shares, a switch to CP and back never oversells them', () => {
   const run = started('seats', 'ap', 5, [{ path: 'strategy', value: 'shared-out' }]);
   const buy = (at: number, client: string, amount: number): Intervention => {
     const change = { kind: 'pay', amount } as const;

@@ -193,21 +193,21 @@ describe('an intervention that drops one message, when replayed in the other con
     return simulated(run, PAID_AT + 3 * SECOND);
   }
 
-  test('drops the corresponding reply when recorded under AP and replayed under CP, where the reply is sent later', () => {
+  test('a reply drop recorded under AP also drops the corresponding, later reply when replayed under CP', () => {
     const cautious = again('ap', 'reply');
     expect(firstOperation(cautious)).toMatchObject(TIMED_OUT);
     expect(new Set(balances(cautious))).toEqual(new Set([500]));
     expect(cautious.faults.messages).toBeUndefined();
   });
 
-  test('is recorded as having no effect if, in that mode, the targeted message has already arrived', () => {
+  test('the intervention is recorded as having no effect if its target message has already arrived in that mode', () => {
     const quick = again('cp', 'reply');
     expect(firstOperation(quick).outcome).toBe('ok');
     const acts = quick.run.interventions.filter(({ kind }) => kind === 'message');
     expect(quick.faults.messages).toEqual({ held: {}, inVain: acts.map(({ at }) => at) });
   });
 
-  test('is ignored in AP mode if it dropped a request forwarded to the leader, because AP has no leader', () => {
+  test('in AP mode, dropping a request forwarded to the leader has no effect, because AP has no leader', () => {
     const quick = again('cp', 'forward');
     expect(firstOperation(quick).outcome).toBe('ok');
     expect(quick.faults.messages?.inVain).toHaveLength(1);

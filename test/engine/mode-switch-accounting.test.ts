@@ -58,7 +58,7 @@ test('under random switches and faults, every acknowledged payment is carried ov
   });
 }, 900_000);
 
-test('at a switch away from Raft, a write is not reported as lost if two log entries not yet applied were derived from it', () => {
+test('when a service switches away from Raft, a write is not reported as lost if two unapplied log entries derive from it', () => {
   const interventions: Intervention[] = [
     // These extra payments are never sent; they only use up operation ids. Random delays are derived from those ids,
     // and the resulting delays reproduce the bug.
@@ -95,7 +95,7 @@ const simulationOf = (first: Mode, acts: Intervention[]): Simulation =>
 const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
 const heal: Intervention = { kind: 'heal', at: ms(8000), fibres: ISLAND };
 
-test('after a switch to CP, a minority’s payment is reported as lost only once the repair discards it', () => {
+test('after a switch to CP, a payment on the minority side is reported as lost only when the partition heals and discards it', () => {
   const simulation = simulationOf('ap', [
     cut,
     pay(ms(3000), 'asha', 50),
@@ -113,7 +113,7 @@ test('after a switch to CP, a minority’s payment is reported as lost only once
   ]);
 });
 
-test('after a switch from CP to AP, a write that conflicts with a commit its side never saw is blamed on the partition', () => {
+test('if a write after a switch from CP to AP conflicts with a commit that its side never saw, the partition is blamed', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -128,7 +128,7 @@ test('after a switch from CP to AP, a write that conflicts with a commit its sid
   expect(lostWrites).toMatchObject([{ version: ravi!.id, cause: 'mode-switch' }]);
 });
 
-test('the consistency check since a mode switch ignores conflicts with operations from before the switch', () => {
+test('the consistency check for the period since a mode switch ignores conflicts with earlier operations', () => {
   const acts = [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -154,16 +154,16 @@ test('reading a balance from before a mode switch counts as a stale read, not as
   expect(simulation.measures().violations.map(({ kind }) => kind)).toEqual(['stale']);
 });
 
-describe('after a mode switch, the replicas reported as behind', () => {
+describe('which replicas are reported as being behind after a mode switch', () => {
   const behind = (simulation: Simulation) => {
     simulation.runUntil(ms(7500));
     return simulation.measures().divergence.differing.flatMap(({ slots }) => slots);
   };
-  // Make enough payments that the Raft log from before the mode switch is longer than the log that starts after it.
+  // Make enough payments that the Raft log before the mode switch is longer than the new log after it.
   const paid = Array.from({ length: 20 }, (_, i) => pay(ms(1000) + 40_000 * i, 'asha', 1));
   const later = pay(ms(6000), 'ravi', 10);
 
-  test('are those in the cut-off minority, even though their log from before the switch is longer than the majority’s', () => {
+  test('the cut-off minority is reported as behind, even though its log from before the switch is longer than the majority’s', () => {
     const waits = pay(ms(3000), 'asha', 50);
     expect(
       behind(simulationOf('ap', [...paid, cut, waits, switchTo('cp', ms(4000)), later])),
@@ -175,7 +175,7 @@ describe('after a mode switch, the replicas reported as behind', () => {
     ['cp', ['ap']],
     ['cp', ['ap', 'cp']],
   ] as const)(
-    'include only the paused replica, when the run starts in mode %s and that replica misses the switches to %j',
+    'when the run starts in mode %s and a paused replica misses the switches to %j, only that replica is reported as behind',
     (first, turns) => {
       const pause: Intervention = { kind: 'pause', at: ms(2000), host: 'nariman-point' };
       const switches = turns.map((next, i) => switchTo(next, ms(3000 + 1000 * i)));

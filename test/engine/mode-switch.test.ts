@@ -38,7 +38,7 @@ const balances = (simulation: Simulation, slots = ALL) =>
 const same = (balance: number) => ALL.map(() => balance);
 
 describe('a mode switch while a minority of the replicas (South Mumbai) is cut off', () => {
-  test('from CP to AP lets the minority serve requests from its last state', () => {
+  test('switching from CP to AP lets the minority serve requests from its last state', () => {
     const simulation = played('cp', ms(7000), [
       pay(ms(1000), 'asha', 100),
       cut(ms(2000)),
@@ -66,24 +66,23 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
     check(ms(6000), 'ravi'),
   ];
 
-  test('from AP to CP makes the minority unavailable without discarding its acknowledged writes', () => {
+  test('switching from AP to CP makes the minority unavailable without discarding its acknowledged writes', () => {
     const simulation = played('ap', ms(7000), [...acts, heal(ms(8000))]);
     expect(outcomes(simulation)).toEqual(['ok', 'ok', 'failed', 'ok']);
     expect(simulation.history.at(-1)!.seen?.data).toBe(500);
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
-    // After the heal, the minority's write from before the mode switch survives, because the majority has not written
-    // since.
+    // After the heal, the minority's pre-switch write survives, because the majority has not written since.
     simulation.runUntil(ms(10_000));
     expect(balances(simulation)).toEqual(same(450));
   });
 
-  test('from AP to CP lets the majority side’s later write win over the minority side’s earlier write', () => {
+  test('after a switch from AP to CP, the majority side’s later write wins over the minority side’s earlier write', () => {
     const north = pay(ms(7000), 'ravi', 30);
     const simulation = played('ap', ms(12_000), [...acts, north, heal(ms(8000))]);
     expect(balances(simulation)).toEqual(same(470));
   });
 
-  test('to CP makes all requests fail if no side has a majority, until a majority is reconnected', () => {
+  test('when no side has a majority, switching to CP makes all requests fail until a majority is reconnected', () => {
     const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
     const simulation = played('ap', ms(10_000), [
       cut(ms(1000)),
@@ -103,21 +102,24 @@ describe('a replica that misses a mode switch', () => {
   test.each([
     ['cp', 'ap'],
     ['ap', 'cp'],
-  ] as const)('because it is down switches from %s to %s on restart', (before, after) => {
-    const simulation = played(before, ms(4000), [
-      pay(ms(1000), 'asha', 100),
-      crash(ms(2000), 'nariman-point'),
-      switchTo(after, ms(3000)),
-      restart(ms(5000), 'nariman-point'),
-      pay(ms(7000), 'asha', 50),
-    ]);
-    expect(simulation.facts(0)).toBeUndefined();
-    simulation.runUntil(ms(5000));
-    expect(simulation.held(0, 'wallet')?.data).toBe(500);
-    simulation.runUntil(ms(9000));
-    expect(outcomes(simulation)).toEqual(['ok', 'ok']);
-    expect(balances(simulation)).toEqual(same(450));
-  });
+  ] as const)(
+    'if it was down during the switch, the replica changes from %s to %s when it restarts',
+    (before, after) => {
+      const simulation = played(before, ms(4000), [
+        pay(ms(1000), 'asha', 100),
+        crash(ms(2000), 'nariman-point'),
+        switchTo(after, ms(3000)),
+        restart(ms(5000), 'nariman-point'),
+        pay(ms(7000), 'asha', 50),
+      ]);
+      expect(simulation.facts(0)).toBeUndefined();
+      simulation.runUntil(ms(5000));
+      expect(simulation.held(0, 'wallet')?.data).toBe(500);
+      simulation.runUntil(ms(9000));
+      expect(outcomes(simulation)).toEqual(['ok', 'ok']);
+      expect(balances(simulation)).toEqual(same(450));
+    },
+  );
 
   test('does not overwrite newer payments with an old one that only it holds, even after missing two switches', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
@@ -139,7 +141,7 @@ describe('a replica that misses a mode switch', () => {
     expect(balances(simulation)).toEqual(same(570));
   });
 
-  test('because it is paused changes to the new mode as soon as it resumes', () => {
+  test('if the replica was paused, it changes to the new mode as soon as it resumes', () => {
     const simulation = createSimulation(
       runWith('cp', [
         { kind: 'pause', at: ms(1000), host: 'worli' },
@@ -155,7 +157,7 @@ describe('a replica that misses a mode switch', () => {
   });
 });
 
-test('a mode switch fails an in-flight read and leaves an in-flight payment’s outcome unknown', () => {
+test('a mode switch makes an in-flight read fail, and leaves an in-flight payment’s outcome unknown', () => {
   const simulation = played('cp', ms(3000), [
     check(ms(1000), 'ravi'),
     pay(ms(1000), 'asha', 100),
@@ -171,7 +173,7 @@ test.each([
   ['cp', 'ap'],
   ['ap', 'cp'],
 ] as const)(
-  'messages sent at the very instant of a mode switch, but before it, are dropped (%s to %s)',
+  'a mode switch from %s to %s drops the messages that were sent just before it at the same simulated time',
   (first, next) => {
     const at = ms(3000);
     const all = (kind: 'pause' | 'resume', time: number) =>
@@ -221,14 +223,14 @@ describe('custom quorum sizes that a minority cannot meet, when the service then
   const settings = ['read', 'write'].map((level) => ({ path: `services.main.${level}`, value: 3 }));
   const after = (mode: Mode) => simulated({ ...runWith(mode, acts), settings }, ms(7000));
 
-  test('are discarded if the run began in tunable mode, so the minority side can serve requests again', () => {
+  test('if the run began in tunable mode, the switch discards the custom sizes and the minority serves requests again', () => {
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
     const [south] = groupsIn(simulation, ISLAND);
     expect(south).toMatchObject({ name: 'south', statement: 'answers-alone' });
   });
 
-  test('still apply if the run began in CP mode, so the minority is unavailable', () => {
+  test('if the run began in CP mode, the custom quorum sizes still apply, so the minority is unavailable', () => {
     const simulation = after('cp');
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
     const [south] = groupsIn(simulation, ISLAND);
@@ -248,7 +250,7 @@ test('a replica paused through two mode switches converges after it resumes', ()
   expect(simulation.measures().convergedAt).toBeGreaterThanOrEqual(ms(6000));
 });
 
-test('switching to the current mode is rejected live, and is a no-op in a scripted run', () => {
+test('switching to the mode already in use is rejected during a live run, and does nothing in a scripted run', () => {
   const simulation = played('cp', ms(1000), []);
   expect(simulation.intervene(switchTo('cp', ms(1001)))).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene(switchTo('ap', ms(1001)))).toBeNull();
@@ -278,7 +280,7 @@ const someRun = fc.record({
 });
 
 describe('a mode switch at an arbitrary time', () => {
-  test('gives the same hash whether scripted in advance or applied live to a clone @prove', () => {
+  test('the trace hash is the same whether the switch is scripted in advance or applied live to a clone @prove', () => {
     const moment = fc.integer({ min: ms(500), max: ms(6500) });
     forAll(25, someRun, moment, ({ seed, mode, switches, faults }, at) => {
       const payments = [1100, 2100, 3100, 4100, 5100].flatMap((time) => [
@@ -336,7 +338,7 @@ describe('a mode switch at an arbitrary time', () => {
     return losing;
   }
 
-  test('carries over every acknowledged payment when there is no partition @prove', () => {
+  test('when there is no partition, the switch carries over every acknowledged payment @prove', () => {
     expect(runsThatLose(fullEngineParts, 40)).toBe(0);
   });
 
@@ -388,7 +390,7 @@ describe('a mode switch at an arbitrary time', () => {
     for (const each of found) expect([...each]).toEqual([500]);
   });
 
-  test('loses a payment if replicas drop their unapplied entries (injected bug)', () => {
+  test('if an injected bug makes replicas drop their unapplied log entries, the switch loses a payment', () => {
     const forgetful = withBug((state) => {
       if (!('log' in state)) return state;
       const { log, lastApplied } = state as RaftState;

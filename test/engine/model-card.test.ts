@@ -34,7 +34,7 @@ function crossings(scenario: string): number[] {
 }
 
 test.each(['mumbai', 'india'])(
-  'in %s, observed latencies span the range stated in the summary of modelling assumptions',
+  'in the %s scenario, observed latencies span the range stated in the summary of modelling assumptions',
   (scenario) => {
     const { least, most } = scenarioModelCard(scenarioOf({ scenario })).pairs!;
     const taken = crossings(scenario);
@@ -88,7 +88,7 @@ test.each<[LatencySpec, number, number | null]>([
     40,
   ],
 ])(
-  'the summary of a model’s assumptions gives a link with latency %o a delay range of %s to %s',
+  'for a link with latency %o, the summary of modelling assumptions gives a delay range of %s to %s',
   (latency, least, most) => {
     const [first, ...others] = mumbai.fibres;
     const card = scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }] });
@@ -99,7 +99,7 @@ test.each<[LatencySpec, number, number | null]>([
   },
 );
 
-test('the startup path that skips schema validation accepts only plain Raft runs without membership changes', () => {
+test('the startup path without schema validation accepts only plain Raft runs that have no membership changes', () => {
   const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };
   const cut: Intervention = { kind: 'cut', at: 5, fibres: ['harbour'] };
   expect(plainRaft(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(

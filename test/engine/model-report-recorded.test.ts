@@ -33,7 +33,7 @@ describe('inferring which write each read of an imported history read from', () 
     expect([late.linearizable, late.of('sequential')]).toEqual(['violated', 'ok']);
   });
 
-  test('a read whose value two later writes both wrote leaves sequential and causal consistency undecided', () => {
+  test('if two later writes both wrote the value that a read returned, sequential and causal consistency are undecided', () => {
     const rows = [...did(1, 'read', 7), ...did(1, 'write', 7), ...did(0, 'write', 7)];
     const { linearizable, of } = judged(0, rows);
     expect([linearizable, of('sequential'), of('causal')]).toEqual([
@@ -43,14 +43,14 @@ describe('inferring which write each read of an imported history read from', () 
     ]);
   });
 
-  test('a CAS that expects a never-written value and a read of that value are a thin-air violation, with a proof', () => {
+  test('if a CAS expects a value that was never written and a read returns it, the checker proves an out-of-thin-air read', () => {
     const { of, ladder } = judged(1, [...did(0, 'cas', [2, 1]), ...did(0, 'read', 2)]);
     expect(of('read-your-writes')).toBe('violated');
     expect(ladder.rungs['read-your-writes'].proof?.kind).toBe('thin-air');
   });
 });
 
-test('causal consistency is decided only if each read has a unique possible writer', () => {
+test('the checker gives a verdict on causal consistency only if each read has exactly one possible writer', () => {
   const sample = litmus('A w x 1\nB r x 1');
   expect(judgeRecorded(sample, 'causal')).toMatchObject({ verdict: 'ok', why: null });
   const twice = litmus('A w x 1\nC w x 1\nB r x 1');
@@ -65,7 +65,7 @@ test('a non-register history gets no consistency report', () => {
   expect([modelReportOfRecorded(queue), judgeRecorded(queue, 'causal')]).toEqual([null, null]);
 });
 
-test('an update that reads a value older than its session’s write violates read-your-writes', () => {
+test('if an update reads a value older than its own session’s last write, read-your-writes is violated', () => {
   const { rungs } = modelReportOfRecorded(litmus('A w x 1\nA u x 0 2'))!;
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'violated', operations: [0, 1] });
 });
@@ -84,12 +84,11 @@ test('the report counts operations, reads, concurrent and pending operations', (
   expect(worst).toEqual({ k: 1, t: 1 });
   expect(rungs['bounded-staleness']).toMatchObject({ verdict: 'ok', checked: 3 });
   expect(rungs['strong-eventual']).toMatchObject({ why: 'other', checked: 0 });
-  // Each process makes only one operation, so no read follows a write by the same process. The read-your-writes check
-  // therefore has no reads to examine.
+  // Each process makes only one operation, so the read-your-writes check has no reads to examine.
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 0 });
 });
 
-test('the read-your-writes check skips a read of another client’s write, whose order relative to the reader’s own is unknown', () => {
+test('when a client reads another’s write that has no known order relative to its own, the read-your-writes check skips it', () => {
   const { rungs, worst } = modelReportOfRecorded(litmus('A w x 1\nA r x 1\nB w x 2\nA r x 2'))!;
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(worst).toEqual({ k: 0, t: 0 });
@@ -104,7 +103,7 @@ test('in an imported history, session guarantees are checked for every client, e
   });
 });
 
-test('a violated weaker model proves non-linearizability even if the linearizability search is inconclusive', () => {
+test('if a weaker model is violated, the history is reported as not linearizable even when the search is inconclusive', () => {
   const history = drawn('cas-strict', 0)`
     [x     cas [7, 8]
       []   cas [0, 1]
@@ -120,7 +119,7 @@ test('a violated weaker model proves non-linearizability even if the linearizabi
   expect(held.rungs.linearizable).toMatchObject({ verdict: 'unknown', why: 'budget' });
 });
 
-test('reading a session’s first blind write after its second violates monotonic reads', () => {
+test('when one session writes twice, reading the second value and then the first violates monotonic reads', () => {
   const { rungs } = modelReportOfRecorded(litmus('A w x 1\nA w x 2\nB r x 2\nB r x 1'))!;
   expect(rungs['monotonic-reads']).toMatchObject({ verdict: 'violated', operations: [0, 1, 2, 3] });
 });
@@ -128,7 +127,7 @@ test('reading a session’s first blind write after its second violates monotoni
 describe('the check that reads after the last write return the same value', () => {
   const agreement = (lines: string) => convergenceOfReads(imported(litmus(lines))!.records);
 
-  test('is checked only if at least two reads follow the last write', () => {
+  test('gives a verdict only if at least two reads follow the last write', () => {
     const one = agreement('A r x 0\nA w x 1\nB r x 1');
     expect(one).toEqual({ verdict: 'unknown', checked: 0, operations: [] });
     expect(agreement('A w x 1\nA r x 1\nB r x 1')).toMatchObject({ verdict: 'ok', checked: 2 });
@@ -136,7 +135,7 @@ describe('the check that reads after the last write return the same value', () =
     expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
   });
 
-  test('can be checked after a declined update, but not after one of unknown outcome', () => {
+  test('gives a verdict after a declined update, but not after an update of unknown outcome', () => {
     const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
       convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;

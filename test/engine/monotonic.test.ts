@@ -92,7 +92,7 @@ test.each([
   ['async', 1],
   ['blocking', 0],
 ] as const)(
-  'after a write reaches only one replica, %s read repair allows %i non-monotonic read',
+  'after a write reaches only one replica, with %s read repair the number of non-monotonic reads is %i',
   (readRepair, back) => {
     const pairs = DIRECTED_PAIRS.filter(([from]) => from === 'kochi');
     const clients = [client('meera', 'kochi'), client('anil', 'kochi'), client('uma', 'pune')];
@@ -103,8 +103,7 @@ test.each([
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // The previous read returns at 2142 ms, and its asynchronous read repair arrives 20 ms later. This read starts
-        // between the two.
+        // This read starts after the previous one returns (2142 ms) and before its read repair arrives 20 ms later.
         check(ms(2142 + wait), 'uma'),
       ];
       expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);

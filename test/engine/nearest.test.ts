@@ -142,7 +142,7 @@ function agree(found: readonly (number | null)[], model: readonly (number | null
   });
 }
 
-test('a consistency level that needs k replicas takes the round trip to the k-th nearest one, with or without cut links @prove', () => {
+test('when a consistency level needs k replicas, latency is the round trip to the k-th nearest, with or without cut links @prove', () => {
   fc.assert(
     fc.property(country, level, fc.subarray([...PAIRS]), (drawn, level, apart) => {
       const cut = pairsOf(drawn)
@@ -233,8 +233,7 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
       simulation.runUntil(at);
       for (const { state } of simulation.replicas) orders.add((state as DynamoState).nearness);
     }
-    // Each of the four coordinators starts with its own nearest-first order of the replicas. Allow jitter to cause four
-    // reorderings in total.
+    // Each of the four coordinators starts with its own nearest-first order. Allow four more orders due to jitter.
     expect(orders.size).toBeLessThanOrEqual(4 + 4);
   }
 });

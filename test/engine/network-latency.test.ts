@@ -69,7 +69,7 @@ test('message classes can have their own latency, with vote replies separate fro
   expect([...between(seen, 'ab', /append/), ...between(seen, 'ba', /append/)]).toContain(10_000);
 });
 
-test('a site-pair latency overrides the whole route, in one direction only', () => {
+test('a latency set for a pair of sites overrides that of the whole route between them, in one direction only', () => {
   const paths = [{ from: 'a', to: 'c', latency: constant(7_000) }];
   const seen = times(row({ paths }));
   expect(between(seen, 'ac')).toEqual([7_000]);
@@ -77,7 +77,7 @@ test('a site-pair latency overrides the whole route, in one direction only', () 
   expect(between(seen, 'ab')).toEqual([10_000]);
 });
 
-test('remoteExtra is added to every message between regions', () => {
+test('the `remoteExtra` delay is added to every message between regions', () => {
   const scenario = row({ remoteExtra: 75_000 });
   scenario.sites[2]!.region = 'abroad';
   const seen = times(scenario);
@@ -86,7 +86,7 @@ test('remoteExtra is added to every message between regions', () => {
   expect(between(seen, 'ac')).toEqual([115_000]);
 });
 
-test('invalid site-pair latencies and Raft start states are rejected, naming the field', () => {
+test('an invalid latency between two sites, or an invalid initial Raft state, is rejected with the name of the field', () => {
   const problem = (parts: Partial<Scenario>): string[] => {
     const parsed = parseScenario(row(parts));
     return parsed.ok ? [] : [parsed.problem.kind, parsed.problem.path];
@@ -171,8 +171,7 @@ test('a link can duplicate messages between replicas, each with its own delay', 
   expect(questions).toHaveLength(2);
   expect(questions[0]!.payload).toBe(questions[1]!.payload);
   expect(questions[0]!.dueAt).not.toBe(questions[1]!.dueAt);
-  // Both copies of the read request are answered, and each reply is duplicated, which makes four. Messages to and from
-  // clients are never duplicated.
+  // Both copies of the request get a duplicated reply, which makes four. Clients' messages are never duplicated.
   expect(asked(flights, 'read-reply')).toHaveLength(4);
   expect([asked(flights, 'request').length, asked(flights, 'reply').length]).toEqual([1, 1]);
   scenario.fibres = scenario.fibres.map((fibre) => ({ ...fibre, duplication: 0.25 }));

@@ -4,7 +4,7 @@ import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { longestOutageOf } from '../../src/engine/measure/outages.ts';
 
 const MS = 1000;
-/** Maps each history character to a request's outcome and duration in ms. */
+/** Maps each character of the tests' one-line history notation to a request's outcome and its duration in ms. */
 const MARKS = {
   '.': ['ok', 10],
   s: ['ok', 900],
@@ -14,10 +14,7 @@ const MARKS = {
   o: [null, 0],
 } as const;
 
-/**
- * Builds a history with one request per character of `marks`, 100 ms apart. `MARKS` gives each character's outcome and
- * duration. A space means no request.
- */
+/** Builds a history with one request per non-space character, 100 ms apart. `MARKS` gives its outcome and duration. */
 const planted = (marks: string, more: object = {}) =>
   marks.split('').flatMap((mark, at) => {
     if (mark === ' ') return [];
@@ -43,7 +40,7 @@ test.each([
   ['goes on while most requests time out', `..${'tttt.'.repeat(8)}tttttt${CALM}`, 4610],
   ['does not add up failures among mostly answered requests', 't....'.repeat(9), 110],
   ['is the longer of two outages', `${'r'.repeat(10)}${CALM}${'r'.repeat(20)}${CALM}`, 1910],
-])('the measured recovery time after an outage %s', (_, marks, millis) => {
+])('an outage’s measured recovery time %s', (_, marks, millis) => {
   expect(rto(planted(marks))).toBe(millis);
 });
 
@@ -51,9 +48,12 @@ test.each([
   ['at another site', { place: 1 }],
   ['from another replica', { replica: 1 }],
   ['to reads', { op: { f: 'read' } }],
-])('an outage is not hidden by simultaneous successful replies %s', (_, other) => {
-  expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
-});
+])(
+  'an outage is still measured if, at the same time, there are successful replies %s',
+  (_, other) => {
+    expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
+  },
+);
 
 test('an outage lists its unanswered requests', () => {
   const { unanswered } = longestOutageOf(planted(`.r${CALM}rrr.`));

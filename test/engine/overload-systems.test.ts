@@ -63,14 +63,13 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
         expect(values['sold-twice']).toBe(0);
-        // `taken-untold` counts berths taken in the ledger beyond those confirmed to clients. It would be negative if a
-        // confirmed booking were missing from the ledger.
+        // Berths taken in the ledger minus berths confirmed to clients. A negative value would mean a lost booking.
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
   );
 
-  test('the strategy `later` (AP mode) sells some train berths twice in most runs with random crashes and link cuts', () => {
+  test('in most runs with random crashes and link cuts, the `later` strategy (AP mode) sells some train berths twice', () => {
     expect(
       afterFaults('later').filter((values) => values['sold-twice']! > 0).length,
     ).toBeGreaterThan(seeds.length / 2);
@@ -94,7 +93,7 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'the operator decision %s increases its metric: most if taken on time, less if postponed, least if cancelled @prove',
+    'the operator decision %s gives the highest metric value if taken on time, less if postponed and least if cancelled @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

@@ -1,7 +1,4 @@
-/**
- * Tests behaviour under overload. The number of clients surges from 10 to 200 for 10 s, so that the busiest host
- * receives twice as many requests as it can serve.
- */
+/** Tests overload: clients surge from 10 to 200 for 10 s, so the busiest host gets twice the requests it can serve. */
 import { describe, expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -51,10 +48,7 @@ class Load implements Observer {
   }
 }
 
-/**
- * Returns the processing time per message at which the busiest host could handle only half of the traffic that it
- * receives during the surge.
- */
+/** The processing time per message at which the busiest host could handle only half of its traffic during the surge. */
 function twiceTheRate(mode: Mode): number {
   const load = new Load();
   const watching: SimulationOptions = { observers: () => [load] };
@@ -131,7 +125,7 @@ describe.each(['cp', 'ap'] as const)(
 
 describe('hosts that take zero time to process a message', () => {
   test.each(['cp', 'ap'] as const)(
-    'gives the same event trace as the default settings under %s, whatever the limit on queue length',
+    'under %s, instant processing gives the same event trace as the default settings, whatever the queue limit',
     (mode) => {
       const hash = (settings: Run['settings']): string => {
         const simulation = createSimulation({
@@ -150,7 +144,7 @@ describe('hosts that take zero time to process a message', () => {
   );
 });
 
-test('a clone taken while queues are long ends with the same hash as the original @prove', () => {
+test('a simulation cloned while its queues are long ends with the same trace hash as the original @prove', () => {
   const simulation = simulated(run('ap', 4000), 12 * SECOND + 345_678);
   expect(Math.max(...simulation.queues)).toBeGreaterThan(BOUND / 2);
   const clone = simulation.clone();

@@ -1,4 +1,4 @@
-/** An overwritten write counts as lost only if the overwriting side could not have seen it. */
+/** Tests that an overwritten write counts as lost only if the overwriting side could not have seen it. */
 import { expect, test } from 'vitest';
 import { SECOND, simulationOf, update } from './runs.ts';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -16,7 +16,7 @@ test.each([
   ['on the same side of a cut', [CUT, SOUTH, announces(12, 'meera', 6), heal(20)], []],
   ['across a cut', [CUT, NORTH, announces(12, 'announcer', 6), heal(20)], [5]],
 ])(
-  'an overwritten write counts as lost only if a partition hid it from the overwriter: overwritten %s',
+  'a write overwritten %s counts as lost only if a partition hid it from the client that overwrote it',
   (_, interventions, lost) => {
     const simulation = simulationOf({ scenario: 'trains', mode: 'ap', seed: 1, interventions });
     simulation.runUntil(25 * SECOND);

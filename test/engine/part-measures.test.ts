@@ -5,7 +5,7 @@ import { SECOND, simulated, simulationOf } from './runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
-test('metrics filtered to all keys of the only service equal the metrics of the whole run', () => {
+test('when a metric is filtered to all keys of the run’s only service, it equals the unfiltered metric', () => {
   const simulation = simulationOf(TRAINS.runs['cut-ap']!);
   for (const seconds of [0, 25, 39, 45, 60]) {
     simulation.runUntil(seconds * SECOND);

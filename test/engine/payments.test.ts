@@ -89,7 +89,7 @@ test('a payment with insufficient funds is declined and moves no money', () => {
   expect(balances(simulation)).toEqual([100, 5000]);
 });
 
-test('a call to a bank has an id from which the id of the payment that made the call can be recovered', () => {
+test('a payment’s id can be recovered from the id of its call to a bank', () => {
   const { history, replicas } = played(PAID_AT + SECOND);
   const bank = replicas.find(({ service }) => service === 1)!;
   expect(parentOperation(bank.protocol.held(bank.state!, 'bank-mumbai:meera').id)).toBe(

@@ -82,13 +82,13 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('checks the status only at 90, 180 and 360 s under the schedule set by NPCI, the UPI operator @prove', () => {
+  test('checks the payment’s status only after 90, 180 and 360 s when it follows the schedule of NPCI, the UPI operator @prove', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
 
-  test('cancels a request that never reached the coordinator, so that a late arrival is not paid', () => {
+  test('cancels a request that has not reached the coordinator, so that the payment is not made if the request arrives late', () => {
     const [hold, release] = [
       { kind: 'message', at: s(3.0005), deed: 'hold' },
       { kind: 'message', at: s(30), deed: 'release' },
@@ -126,7 +126,7 @@ describe('a client with a pending payment', () => {
   });
 });
 
-test('a circuit breaker opens, allows one trial, reopens, and closes on the first reply', () => {
+test('a circuit breaker opens, lets one trial request through, reopens when that fails, and closes once a reply arrives', () => {
   const acts = [cut(2), pay(3), pay(10, 'kabir'), pay(11, 'kabir', 'meera'), pay(15, 'kabir')];
   const settings = within('switch.raft.breaker', { after: 1, pause: s(5) });
   const run = begun([...acts, heal(22), pay(40, 'kabir')], settings);
@@ -140,7 +140,7 @@ test('a circuit breaker opens, allows one trial, reopens, and closes on the firs
   expect(noted).toEqual(['open', 'half-open', 'open', 'closed']);
 });
 
-test('a half-open circuit breaker rejects a second trial while the first is pending', () => {
+test('a half-open circuit breaker rejects a second trial request while the first is still pending', () => {
   const settings = within('switch.raft.breaker', { after: 1, pause: s(1) });
   const run = begun([cut(2), pay(3), pay(11, 'kabir'), pay(13, 'divya', 'meera')], settings);
   expect(at(run, 14).banks.at(-1)!.breaker).toBe('half-open');
@@ -161,7 +161,7 @@ describe('a bank that can process one debit or credit per second', () => {
   const slow = within('bank-bengaluru.raft', { capacity: 1 });
   const both = [pay(3), pay(3.3, 'kabir')];
 
-  test('declines a second credit, and the payer’s debit is refunded', () => {
+  test('the bank declines a second credit within the same second, and the payer’s debit is refunded', () => {
     const run = begun(both, slow);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'returned', stage: 'returned' });
     expect(run.flows!.way(run.history[1]!.id).map(({ act }) => act)).toEqual([
@@ -172,7 +172,7 @@ describe('a bank that can process one debit or credit per second', () => {
     expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
-  test('is not sent the second of two overlapping credits if the payment coordinator limits its calls to that bank', () => {
+  test('when the payment coordinator limits its calls to the bank, it does not send the second of two overlapping credits', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });
@@ -226,16 +226,16 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
     return PAYMENT_PROPERTIES.filter(({ kept }) => !kept(seen, knobs)).map(({ name }) => name);
   };
 
-  test('hold for a payment that was pending and then completed', () => {
+  test('the properties hold for a payment that was pending and then completed', () => {
     expect(broken(begun([cut(2), pay(3), heal(20)]))).toEqual([]);
   });
 
-  test('are violated by a client that never checks its pending payment', () => {
+  test('a client that never checks its pending payment violates the property `no-pending-left`', () => {
     const run = begun([cut(2), pay(3), heal(20)], [], withoutChecks);
     expect(broken(run)).toEqual(['no-pending-left']);
   });
 
-  test('are violated by a payment that was both credited and refunded', () => {
+  test('a payment that was both credited and refunded violates the money conservation and atomicity properties', () => {
     const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
     const run = begun(
       [{ kind: 'block', at: s(2), pairs }, pay(3)],
@@ -246,7 +246,7 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
   });
 });
 
-test('a bank’s debit and refund are reported even though its replies were lost', () => {
+test('a payment’s status shows the bank’s debit and refund even though the bank’s replies were lost', () => {
   const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
   const run = begun([{ kind: 'block', at: s(2), pairs }, pay(3, 'divya', 'meera')]);
   expect(at(run, 5).phones['divya']!.posted).toMatchObject({ taken: true, returned: false });
@@ -277,7 +277,7 @@ test('a workload’s payees can be given by address prefix, and a prefix that ma
   expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
 });
 
-test('a scenario written before status checks existed keeps its trace hash @prove', () => {
+test('a scenario that predates payment status checks still produces the same trace hash @prove', () => {
   const { checks: __, ...before } = upiEvening.services['switch']!;
   const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
   const run = createSimulation({ ...runWith([], [], scenario), seed: 1 }, { measured: false });

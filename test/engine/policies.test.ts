@@ -12,10 +12,7 @@ const SILENT: PolicyRule = { id: 'silent', when: { silent: 1 }, ...ONE };
 const LATE: PolicyRule = { id: 'late', when: { late: 0.1 }, ...ONE };
 const ALONE: PolicyRule = { id: 'alone', when: { silent: 2 }, refuse: true };
 
-/**
- * Builds a scenario with three replicas. Each has one client that reads or overwrites a single key: 20 times a second
- * on host `a`, and 10 times a second on the others.
- */
+/** Three replicas, each with a client that reads or overwrites one key: 20 times a second on `a`, 10 elsewhere. */
 const scenarioWith = (policy: PolicySettings, mode: 'cp' | 'tunable'): Scenario => ({
   version: 1,
   name: 'three',
@@ -211,7 +208,7 @@ describe('a policy rule that makes a standby take over as primary', () => {
     expect(outcomesAt(run, 2, 4200)).toEqual(new Set(['ok']));
   });
 
-  test('a standby also takes over from a primary that is only partitioned, causing split brain and lost writes', () => {
+  test('when the primary is partitioned rather than crashed, a standby still takes over, causing split brain and lost writes', () => {
     const run = until(6, withVoters(['a'], [failover], [isolateC(2000), rejoinC(7000)]));
     expect(leaders(run)).toEqual(['a', 'c']);
     run.runUntil(ms(9000));
@@ -219,7 +216,7 @@ describe('a policy rule that makes a standby take over as primary', () => {
     expect(run.measures().lostWrites).not.toEqual([]);
   });
 
-  test('a leader that is already the only voter does not perform a second forced takeover when it is cut off again', () => {
+  test('when a leader that is already the only voter is cut off again, it does not force a second takeover', () => {
     const faults = [isolateC(2000), rejoinC(5000), isolateC(6000)];
     expect(outcomesAt(until(9, withVoters(['a'], [failover], faults)), 2, 4200)).toEqual(
       new Set(['ok']),
@@ -266,7 +263,7 @@ describe('a policy reacts only to what its replica can observe, not to the actua
     expect(seenBy(0, { kind: 'cut', at: ms(1500), fibres: ['ac'] }, [SILENT])).toEqual([]);
   });
 
-  test('a replica that can receive but not send does not match the `silent` peer condition, only the `late` replies condition', () => {
+  test('if a replica can receive but not send, its policy’s `late` condition (slow replies) matches, but `silent` does not', () => {
     expect(seenBy(2, muteC(1500), [SILENT])).toEqual([]);
     const [change] = seenBy(2, muteC(1500), [SILENT, LATE]);
     expect(change).toMatchObject({ rule: { id: 'late' }, seen: { silent: [] } });
@@ -283,7 +280,7 @@ describe('a policy that changes the consistency level of one replica during a ru
   const rules = [{ ...SILENT, hosts: ['c'] }];
   const faults = [isolateC(2500), rejoinC(5500)];
 
-  test('whether a partitioned replica can read and write depends on the consistency levels that its policy currently selects', () => {
+  test('a partitioned replica can read and write only if the consistency levels that its policy currently selects allow it', () => {
     const run = until(2.9, runWith({ rules }, faults));
     expect(run.powers('main', 'k', ['c'])).toEqual([{ read: false, write: false }]);
     expect(run.looks('main', 'k')[2]).toBeNull();
@@ -295,7 +292,7 @@ describe('a policy that changes the consistency level of one replica during a ru
     expect(outcomesAt(run, 2, 3000)).toEqual(new Set(['ok']));
   });
 
-  test('if one replica lowers its level to ONE, reads at replicas still using QUORUM go stale, and the checker reports them', () => {
+  test('if one replica lowers its level to ONE, replicas that still use QUORUM return stale reads, which the checker reports', () => {
     const stale = (run: Simulation, filter: object) =>
       evaluate({ measure: 'staleReads', ...filter }, run).value;
     const run = until(9, runWith({ rules }, faults));
@@ -342,7 +339,7 @@ describe('rating a policy’s decisions by comparing with the same run without t
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('an adaptive policy’s rule is not rated until five seconds of the run can be used to judge it', () => {
+  test('a rule is not rated `needless` or `blind` until five seconds after it fired or was first needed', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
@@ -352,7 +349,7 @@ describe('rating a policy’s decisions by comparing with the same run without t
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });
   });
 
-  test('when a policy changes a replica’s rule three or more times in ten seconds, the third and later changes are oscillations', () => {
+  test('when a replica’s policy rule changes three or more times in 10 s, the third and later changes count as oscillations', () => {
     const faults = [isolateC(500), rejoinC(1500), isolateC(2500), rejoinC(3500), isolateC(15_500)];
     const run = until(17, runWith({ rules: [SILENT] }, faults));
     expect(evaluate({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);

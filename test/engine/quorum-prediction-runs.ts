@@ -76,7 +76,7 @@ const THREE_PLACES = mumbai.sites.filter(({ id }) =>
   ['nariman-point', 'bkc', 'vashi'].includes(id),
 );
 
-/** Test topologies, each with its replica count N. Hosts beyond N serve as sloppy-quorum fallbacks. */
+/** Test topologies, each with its replication factor N. Hosts beyond N serve as sloppy-quorum fallbacks. */
 export const QUORUM_TOPOLOGIES: readonly (readonly [name: string, stage: Scenario, n: number])[] = [
   ['a copy at each of five places', topologyOf('five', mumbai.sites, 5), 5],
   ['three copies on five places', topologyOf('three-of-five', mumbai.sites, 3), 3],

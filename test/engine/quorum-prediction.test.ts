@@ -25,8 +25,7 @@ function predicted(topology: Scenario, cut: string): Map<string, HostOutcomes> {
     parts.flatMap(({ hosts, powers }) =>
       hosts.map((host): [string, HostOutcomes] => [
         host,
-        // In this simulation a payment reads the balance before it writes, so it needs both a read quorum and a write
-        // quorum.
+        // A payment reads the balance before it writes, so it needs both a read quorum and a write quorum.
         { check: answered(powers.read), pay: answered(powers.read && powers.write) },
       ]),
     ),
@@ -34,10 +33,10 @@ function predicted(topology: Scenario, cut: string): Map<string, HostOutcomes> {
 }
 
 describe.each(QUORUM_TOPOLOGIES)(
-  'predictions of which hosts can read and write with %s',
+  'predictions of which hosts can read and write, for the topology: %s',
   (_, topology, n) => {
     test.each(topology.cuts.map((cut, at) => [cut.id, cut, at] as const))(
-      'match the simulated outcomes under the cut %s @prove',
+      'the predictions match the simulated outcomes under the cut %s @prove',
       (_name, cut, at) => {
         const wrong: unknown[] = [];
         let kinds = new Set<string>();

@@ -86,7 +86,7 @@ describe('metrics computed from the history', () => {
     },
   );
 
-  test('distinct keys and sites, the last read and the last latency match a recount', () => {
+  test('the metrics `keys`, `sites`, `lastRead` and `lastLatency` match values recomputed from the history', () => {
     const own = closed.filter((one) => one.client === some.client && one.id <= some.id);
     const filter = { client, to: some.invokedAt + 1 };
     expect(value({ measure: 'keys' })).toBe(5);
@@ -152,10 +152,7 @@ describe('consistency metrics', () => {
   const ofKey = run.history.filter((one) => one.op.key === 'expected' && isOk(one));
   const writes = ofKey.filter(({ op }) => op.f !== 'read');
   const reads = ofKey.filter(({ op }) => op.f === 'read');
-  /**
-   * Finds the first write that was acknowledged before `read` began but is newer than what it returned. Comparing ids
-   * is enough, because the key has a single writer.
-   */
+  /** Finds the first write that `read` missed although it was acknowledged earlier. One writer, so ids give the order. */
   const firstMissed = (read: OperationRecord) =>
     writes.find(({ id, finishedAt }) => id > read.seen!.id && finishedAt < read.invokedAt);
   const stale = reads.filter(firstMissed);
@@ -174,7 +171,7 @@ describe('consistency metrics', () => {
     expectCount(lying, { measure: 'ageViolations' }, stale);
   });
 
-  test('the earlier of two concurrent writes is lost, and every replica holds the later', () => {
+  test('of two concurrent writes, the earlier one is counted as lost, and all replicas end up holding the later one', () => {
     const [four] = run.history.filter(({ op }) => op.key === 'platform');
     expectCount(run, { measure: 'lostWrites', key: 'platform' }, [four!]);
     const holding = (platform: number, of: Simulation) =>
@@ -218,7 +215,7 @@ describe('metrics computed by the checkers', () => {
     expect(valueIn(ap)({ measure: 'breaches', invariant: 'nothing-lost' })).toBeNull();
   });
 
-  test('a filter selects violations by the operation that revealed them', () => {
+  test('a filter on the `violations` metric is applied to the operation that revealed each violation', () => {
     const { violations } = ap.measures();
     const ofKey = violations.filter(({ key }) => key === 'wallet-1');
     const revealing = ofKey.map(({ blame }) => ap.operation(blame)!);
@@ -227,7 +224,7 @@ describe('metrics computed by the checkers', () => {
     expect(valueIn(cp)({ measure: 'violations' })).toBe(0);
   });
 
-  test('the regression metric counts reads lower than the same client’s earlier read of that key', () => {
+  test('the `regressions` metric counts reads that return less than the same client read from that key earlier', () => {
     const reads = ap.history.filter((one) => isOk(one) && one.op.f === 'read');
     const isLower: Test = (read) =>
       reads.some(
@@ -285,7 +282,7 @@ describe('metrics of a double spend: two payments from one balance of 600, made 
 });
 
 describe('metrics that are computed from the replicas’ stored state', () => {
-  test('a CRDT loses updates only while every replica that has them is down @prove', () => {
+  test('a CRDT update counts as lost only while every replica that has it is down @prove', () => {
     const run = runOf(MERGING, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
     const [whole, crashed] = [at(13, run), at(13, { ...run, interventions: [crash] })];
@@ -328,7 +325,7 @@ describe('metrics of multi-step payments', () => {
     return { ...run, interventions: [heal] };
   }
 
-  test('a payment is in progress and pending during the cut, and paid after it @prove', () => {
+  test('a payment counts as in progress and as pending during the partition, and as paid after it heals @prove', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     const readings: Reading[] = [
       { measure: 'inProgress' },
@@ -358,13 +355,13 @@ describe('metrics of multi-step payments', () => {
     expect([pending(knownAt - 0.001), pending(knownAt + 0.001)]).toEqual([1, 0]);
   });
 
-  test('under two-phase commit, the `prepared` metric counts a payment at the reachable bank but not at the cut-off one', () => {
+  test('under two-phase commit, the `prepared` metric is 1 at the reachable bank and 0 at the bank that is cut off', () => {
     const value = valueIn(at(5, payment('two-phase')));
     const prepared = (participant: string) => value({ measure: 'prepared', participant });
     expect(['bank-mumbai', 'bank-bengaluru'].map(prepared)).toEqual([1, 0]);
   });
 
-  test('moneyCreated equals the rise in total balances when a timed-out payment is wrongly refunded', () => {
+  test('the `moneyCreated` metric equals the rise in total balances when a timed-out payment is wrongly refunded', () => {
     const [block] = UPI_EVENING.variants['answers-lost']!.timeline!;
     const [paying] = UPI.variants['failover']!.timeline!;
     const run = runOf(UPI, { strategy: 'hasty' }, 1);
@@ -390,7 +387,7 @@ describe('metrics that reconcile payments with balances', () => {
     expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
   });
 
-  test('`postingDelay` is the time from a payment order’s request to its debit @prove', () => {
+  test('`postingDelay` is the time from submitting a bank transfer until the account is debited @prove', () => {
     const variants = { neft: { only: { service: ['neft', 'orders-*'] } } };
     const run = runOf({ ...PAYTM, variants }, { variant: 'neft' }, 1);
     const end = at(70, run);
@@ -407,7 +404,7 @@ describe('metrics that reconcile payments with balances', () => {
     expect(Math.abs(Math.max(...waits) / 1000 - value!)).toBeLessThan(600);
   });
 
-  test('under last write wins, the lost amount equals acknowledged payments minus debits @prove', () => {
+  test('under last-write-wins, the amount reported as lost equals the acknowledged payments minus the amount actually debited @prove', () => {
     const run = at(70, runOf(PAYTM, { variant: 'wallet', strategy: 'later-wins' }, 1));
     const debited = Object.entries(run.scenario.services['wallet']!.initial).reduce(
       (sum, [key, first]) => sum + first - run.held(0, key)!.data!,

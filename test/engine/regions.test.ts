@@ -89,7 +89,7 @@ const cases = [1, 2, 3].flatMap((centres) =>
 );
 
 test.each(cases)(
-  'each level has the predicted availability with 1 of $centres datacentres cut off ($machines hosts, $copies replicas each)',
+  'when 1 of $centres datacentres ($machines hosts, $copies replicas each) is cut off, each level is as available as predicted',
   ({ centres, copies, machines }) => {
     for (const level of LEVELS) {
       const simulation = simulationOf({

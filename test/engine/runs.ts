@@ -66,7 +66,6 @@ export const resolved = (run: Run): Scenario => valueOf(resolveScenario(run));
 export const simulationOf = (changes: Partial<Run>, options?: SimulationOptions): Simulation =>
   createSimulation(runOf(changes), options);
 
-/** Runs to `until`, or to the end of the scenario. */
 export function simulated(run: Partial<Run>, until?: number, options?: SimulationOptions) {
   const simulation = simulationOf(run, options);
   simulation.runUntil(until ?? simulation.scenario.duration);

@@ -7,15 +7,15 @@ import { microservices } from '../../src/engine/systems/microservices/scenario.t
 import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
-/**
- * Each deliberately faulty saga strategy must produce an inconsistency in at least one of this many random fault
- * schedules.
- */
+/** Each deliberately faulty saga strategy must cause an inconsistency within this many random fault schedules. */
 const SEARCHED = 40;
 const FAULTS_UNTIL = 9 * SECOND;
 const GIVE_UP_AT = 60 * SECOND;
 
-/** Draws two to five crashes, link cuts and one-way blocks, which may overlap and all end by `FAULTS_UNTIL`. */
+/**
+ * Randomly generates two to five faults (crashes, link cuts, one-way blocks). They may overlap, and all end by
+ * `FAULTS_UNTIL`.
+ */
 function faultsOf({ hosts, fibres }: Scenario, seed: number): Intervention[] {
   let state = Math.imul(seed, 0x9e3779b1);
   const below = (bound: number): number => {
@@ -143,8 +143,7 @@ describe.each([
     const interventions = faultsOf(scenario, seed).toSorted((a, b) => a.at - b.at);
     const options = { measured: false, chronicle: false };
     const run = simulationOf({ scenario, settings, seed, interventions }, options);
-    // Run to 2 s after the last fault. By then each restarted host has replayed its log, and each client has received a
-    // reply or timed out.
+    // By 2 s after the last fault, restarted hosts have replayed their logs and each request has ended.
     run.runUntil(FAULTS_UNTIL + 2 * SECOND);
     while (!isSettled(run) && run.now < GIVE_UP_AT) run.runUntil(run.now + SECOND);
     expect(isSettled(run), `seed ${seed} has settled`).toBe(true);

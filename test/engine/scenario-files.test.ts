@@ -50,7 +50,7 @@ describe('a scenario file gives the same scenario whatever its encoding or forma
     ['with half a fence', utf8(`${CLEAN}\n\`\`\``)],
     ['with a field that stands twice and says the same', utf8(CLEAN.replace('{', '{"version":1,'))],
     ['with the schema it is checked by', utf8(CLEAN.replace('{', '{"$schema":"x.json",'))],
-  ])('when written %s', (_, bytes) => {
+  ])('the scenario is the same when the file is written %s', (_, bytes) => {
     expect(scenarioIn(bytes)).toEqual(NOTED);
   });
 });
@@ -87,7 +87,7 @@ const FLAWED: readonly (readonly [text: string, why: string, line: number, colum
 
 describe('parsing a scenario file with malformed JSON', () => {
   test.each(FLAWED)(
-    'rejects %j with its cause, line and column',
+    'rejects %j and reports the error’s cause, line and column',
     async (text, why, line, column) => {
       const read = readRunFile(text);
       expect(read).toMatchObject({
@@ -117,7 +117,7 @@ describe('parsing a scenario file with malformed JSON', () => {
   });
 });
 
-test('the last of duplicate fields wins, as in JSON.parse, and the duplicate is reported', () => {
+test('when a field appears twice, the last value wins, as in `JSON.parse`, and the duplicate is reported', () => {
   const twice = CLEAN.replace('"duration"', '"duration": 1000, "seed": 1, "duration"');
   const json = readJson(twice);
   expect(json.ok && json.value.twice).toEqual(['duration']);
@@ -139,7 +139,7 @@ describe('validation errors in a scenario file', () => {
     return read.ok ? null : [read.problem.path, read.problem.parameters['line']];
   };
 
-  test('give the line of an invalid, unknown or missing field', () => {
+  test('an error gives the line of the invalid, unknown or missing field', () => {
     const first = CLEAN.indexOf('"latency"');
     const line = CLEAN.slice(0, first).split('\n').length;
     const unknown = CLEAN.replace('"latency"', '"latencies": 1,\n"latency"');
@@ -154,7 +154,7 @@ describe('validation errors in a scenario file', () => {
     ]);
   });
 
-  test('are all reported at once', () => {
+  test('all errors in a file are reported at once', () => {
     const wrong = CLEAN.replace('"duration"', '"length"').replace('"latency"', '"delay"');
     const read = readRunFile(wrong);
     const problems = read.ok ? [] : [read.problem, ...(read.others ?? [])];
@@ -176,7 +176,7 @@ describe('validation errors in a scenario file', () => {
     expect(!inRun.ok && inRun.others?.map(({ path }) => path)).toContain('scenario.length');
   });
 
-  test('give the line of an invalid field in a run file', () => {
+  test('an error in a run file gives the line of the invalid field', () => {
     const run = { scenario: 'mumbai', settings: [], seed: 1, interventions: [], engineRevision: 2 };
     const text = JSON.stringify({ ...run, seed: -1 }, null, 1);
     expect(problemIn(text)).toEqual(['seed', 4]);
@@ -222,8 +222,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
 
   test('writing a time as a string with the unit `us` gives the same scenario as the bare number @prove', () => {
     let times = 0;
-    // The file is reparsed for every number, so skip scenarios with many clients, which only repeat the same
-    // fields.
+    // The file is reparsed for every number, so skip scenarios with many clients, which only repeat fields.
     for (const scenario of [...BUILT_IN.filter(({ clients }) => clients.length < 50), RICH]) {
       const again = (value: unknown, path: readonly string[]): void => {
         if (typeof value === 'object' && value !== null) {
@@ -247,7 +246,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
     expect(times).toBeGreaterThan(100);
   });
 
-  test('are converted to microseconds in a run’s settings too', () => {
+  test('a time with a unit is also converted to microseconds in a run’s settings', () => {
     const settings = [
       { path: 'clients.asha.deadline', value: '250 ms' },
       { path: 'services.main.read', value: 'ALL' },
@@ -261,7 +260,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
   });
 });
 
-test('a bare time is accepted as a constant latency', () => {
+test('a latency given as just a time is accepted as a constant latency', () => {
   const written = (latency: unknown): unknown => {
     const [first, ...others] = NOTED.fibres;
     return { ...NOTED, fibres: [{ ...first, latency }, ...others] };

@@ -34,9 +34,7 @@ const swapCase = (text: string): string =>
 const fullWidth = (text: string): string =>
   text.replace(/[!-~]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) + 0xfee0));
 
-/**
- * Fields whose spelling the parser never normalizes, because they hold free text or values that are matched by prefix.
- */
+/** Fields whose spelling is never normalized, because they hold free text or values that are matched by prefix. */
 const FREE = new Set(['note', 'path', 'payees']);
 /** Fields that declare a name, where case is significant. */
 const DECLARES = new Set(['id', 'name', 'region', 'by']);
@@ -56,7 +54,7 @@ const VARIANTS: Readonly<Record<string, Retype>> = {
 
 describe.each([...BUILT_IN, RICH])('spelling variations of the scenario $name', (scenario) => {
   test.each(Object.entries(VARIANTS))(
-    'parses to the same scenario when its file is rewritten with %s @prove',
+    'the scenario parses the same when its file is rewritten with %s @prove',
     (_, retype) => {
       expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
     },
@@ -73,7 +71,7 @@ test('field names and units are case-insensitive', () => {
   expect(opened(typed)).toEqual(opened(mumbai));
 });
 
-test('a run’s scenario name, settings and interventions are normalized too', () => {
+test('the spelling of a run’s scenario name, settings and interventions is normalized', () => {
   const clean = runOf({
     mode: 'tunable',
     settings: [
@@ -88,7 +86,7 @@ test('a run’s scenario name, settings and interventions are normalized too', (
   expect(opened(typed)).toEqual(clean);
 });
 
-test('parsing normalizes the case of an operation’s name and numbers given as strings, but leaves user text unchanged', () => {
+test('parsing fixes the case of operation names and converts numeric strings to numbers, but leaves user text unchanged', () => {
   const upi = builtIn('upi')!;
   const [payer, payee] = upi.clients;
   const paying = (name: string, fields: object) => {
@@ -114,12 +112,15 @@ test.each(['Two cities', 'दो शहर', 'Café <b>&</b> 🌧', '東京/大�
   },
 );
 
-describe('spelling normalization rejects', () => {
-  test.each(['1,500', '', '0x10', '12 apples', 'Infinity'])('the number "%s"', (duration) => {
-    expect(refusal({ ...mumbai, duration })).toMatchObject({ path: 'duration' });
-  });
+describe('invalid input that spelling normalization rejects', () => {
+  test.each(['1,500', '', '0x10', '12 apples', 'Infinity'])(
+    '"%s" is not accepted as a number',
+    (duration) => {
+      expect(refusal({ ...mumbai, duration })).toMatchObject({ path: 'duration' });
+    },
+  );
 
-  test('a reference that matches two names', () => {
+  test('rejects a reference that matches two names', () => {
     const sites = [...mumbai.sites, { id: 'BKC', lon: 72.9, lat: 19.1 }];
     const hosts = [...mumbai.hosts, { id: 'spare', site: 'Bkc' }];
     expect(refusal({ ...mumbai, sites, hosts })).toMatchObject({
@@ -128,14 +129,14 @@ describe('spelling normalization rejects', () => {
     });
   });
 
-  test('a field that appears in two spellings', () => {
+  test('a field that appears in two spellings is rejected', () => {
     expect(refusal({ ...mumbai, Duration: 5 })).toMatchObject({
       kind: 'unknown-field',
       path: 'Duration',
     });
   });
 
-  test('an invalid value in a normalized field, reporting its line and limit', () => {
+  test('an invalid value in a field whose spelling was normalized is rejected, with its line and the allowed limit', () => {
     const { version, detectionDelay: _, ...rest } = mumbai;
     expect(refusal({ version, DetectionDelay: '-4', ...rest })).toMatchObject({
       path: 'detectionDelay',
@@ -143,7 +144,10 @@ describe('spelling normalization rejects', () => {
     });
   });
 
-  test.each(['', 'bell\u0007', 'x'.repeat(61)])('the invalid scenario name %j', (name) => {
-    expect(refusal({ ...mumbai, name })).toMatchObject({ path: 'name' });
-  });
+  test.each(['', 'bell\u0007', 'x'.repeat(61)])(
+    'the invalid scenario name %j is rejected',
+    (name) => {
+      expect(refusal({ ...mumbai, name })).toMatchObject({ path: 'name' });
+    },
+  );
 });

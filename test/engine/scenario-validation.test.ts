@@ -55,7 +55,7 @@ function shortest(scenario: Scenario, from: string, to: string): { min: number; 
 
 describe('the built-in scenarios', () => {
   test.each(BUILT_IN.map((scenario) => [scenario.name, scenario] as const))(
-    '%s is valid and round-trips through JSON',
+    'the scenario %s is valid and round-trips through JSON',
     (_, scenario) => {
       expect(loadScenario(JSON.stringify(scenario))).toEqual({ ok: true, value: scenario });
     },
@@ -113,8 +113,8 @@ describe('the built-in scenarios', () => {
   });
 });
 
-describe('scenario validation reports the kind and field of', () => {
-  test('missing, unknown, mistyped and out-of-range fields', () => {
+describe('scenario validation, which reports the kind and the field of each problem', () => {
+  test('rejects missing, unknown, mistyped and out-of-range fields', () => {
     expect(problemOf(null)).toEqual(['wrong-type', '']);
     expect(problemOf(broken((s) => delete s['sites']))).toEqual(['missing', 'sites']);
     expect(problemOf({ ...mumbai, colour: 'red' })).toEqual(['unknown-field', 'colour']);
@@ -129,7 +129,7 @@ describe('scenario validation reports the kind and field of', () => {
     expect(problemOf(structuredCloneWith('fibres.0.latency.kind', 'gamma'))[0]).toBe('wrong-type');
   });
 
-  test('input that exceeds the size limits', () => {
+  test('input that exceeds the size limits is rejected as `too-large`', () => {
     const sites = Array.from({ length: LIMITS.sites + 1 }, (_, i) => ({
       id: `s${i}`,
       lon: 0,
@@ -145,8 +145,7 @@ describe('scenario validation reports the kind and field of', () => {
     expect(loadScenario('{"name":')).toMatchObject({ problem: { kind: 'not-json' } });
     const busy = { ...crowd, duration: LIMITS.duration };
     expect(problemOf(busy)).toEqual(['too-large', 'clients.3.workload']);
-    // A short `duration` does not exempt a scenario from the limit on its request rate, because the user can keep
-    // playing after that duration.
+    // A short `duration` does not lift the limit on the request rate, because the user can keep playing past it.
     const eager = (gapMin: number) =>
       crowd.clients.map((client) => ({
         ...client,
@@ -158,7 +157,7 @@ describe('scenario validation reports the kind and field of', () => {
     ]);
   });
 
-  test('a scenario whose timers or workloads would send too many messages per second', () => {
+  test('when a scenario’s timers or workloads would send too many messages per second, validation rejects it', () => {
     const everywhere = (heartbeat: number) => ({
       ...mumbai,
       hosts: Array.from({ length: 64 }, (_, i) => ({ id: `h${i}`, site: 'bkc' })),
@@ -219,12 +218,15 @@ describe('scenario validation reports the kind and field of', () => {
     [{ kind: 'switch', service: 'main', mode: 'ca' }, 'wrong-type', 'mode'],
     [{ kind: 'answer', client: 'meera' }, 'unknown-reference', 'client'],
     [{ kind: 'earthquake' }, 'wrong-type', 'kind'],
-  ])('the invalid intervention %o', (act, kind, field) => {
-    const timeline = [{ at: 1000, ...act }];
-    expect(problemOf({ ...mumbai, timeline })).toEqual([kind, `timeline.0.${field}`]);
-  });
+  ])(
+    'the invalid intervention %o is reported with its problem kind and field',
+    (act, kind, field) => {
+      const timeline = [{ at: 1000, ...act }];
+      expect(problemOf({ ...mumbai, timeline })).toEqual([kind, `timeline.0.${field}`]);
+    },
+  );
 
-  test('unknown references, duplicates, contradictory values and unreachable sites', () => {
+  test('rejects unknown references, duplicates, contradictory values and unreachable sites', () => {
     const cases: [string, unknown, string][] = [
       ['fibres.0.a', 'pune', 'unknown-reference'],
       ['fibres.0.b', 'nariman-point', 'contradicts'],
@@ -301,7 +303,7 @@ describe('resolving a run’s mode and settings', () => {
     });
   });
 
-  test('speculativeRetry accepts 0, a time, or a percentile', () => {
+  test('the `speculativeRetry` setting accepts 0, a time or a percentile', () => {
     const path = 'services.main.dynamo.speculativeRetry';
     const fits = (value: string | number): boolean =>
       resolveScenario(runOf({ settings: [{ path, value }] })).ok;
@@ -316,7 +318,7 @@ describe('resolving a run’s mode and settings', () => {
     expect(services(runOf({ scenario, mode: 'ap' }))[0]!.mode).toBe('cp');
   });
 
-  test('setting paths address list items by id or index, and create missing optional objects', () => {
+  test('a setting’s path can address a list item by id or index, and can create a missing optional object', () => {
     const settings = [
       { path: 'fibres.harbour.loss', value: 0.25 },
       { path: 'clients.1.deadline', value: 500_000 },
@@ -342,7 +344,7 @@ describe('resolving a run’s mode and settings', () => {
     ['duration', 'long', 'wrong-type'],
     ['fibres.harbour.loss', 2, 'out-of-range'],
     ['clients.asha.host', 'pune', 'unknown-reference'],
-  ])('--set %s=%s is refused: %s', (path, value, kind) => {
+  ])('the setting %s=%s is refused with the error %s', (path, value, kind) => {
     const resolved = resolveScenario(runOf({ settings: [{ path, value }] }));
     expect(resolved).toMatchObject({ ok: false, problem: { kind } });
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
@@ -379,7 +381,7 @@ describe('resolving the guided intro’s scenario without the validation schema'
     expect(resolveScenario(plain)).toEqual({ ok: true, value: plainScenario(plain) });
   });
 
-  test('returns null for runs with settings, other built-ins or custom scenarios', () => {
+  test('returns null for a run with settings, with another built-in scenario or with a custom scenario', () => {
     for (const { name } of BUILT_IN.filter(({ name }) => name !== mumbai.name))
       expect(plainScenario(runOf({ scenario: name }))).toBeNull();
     const set = [{ path: 'services.main.read', value: 'ONE' }];

@@ -97,11 +97,11 @@ test.each<[string, (draft: Scenario) => void]>([
         { kind: 'heal', at: 5_000_000, fibres: [fibres[0]!.id] },
       ),
   ],
-])('warns about an implausible %s', (path, change) => {
+])('warns when the field %s has an implausible value', (path, change) => {
   expect(scenarioWarnings(cities(change)).map((doubt) => doubt.path)).toEqual([path]);
 });
 
-test('the speed-of-light check accounts for remoteExtra and site-pair latencies', () => {
+test('the check for faster-than-light links accounts for `remoteExtra` and for latencies set per pair of sites', () => {
   const regions = cities((draft) => {
     draft.fibres[0]!.latency = constant(15);
     draft.sites.forEach((site) => (site.region = site.id));
@@ -116,7 +116,7 @@ test('the speed-of-light check accounts for remoteExtra and site-pair latencies'
   expect(scenarioWarnings(own)).toEqual([]);
 });
 
-test('computes the distance and minimum fibre latency between antipodal sites', () => {
+test('the latency warning gives the distance and minimum fibre latency between sites on opposite sides of the earth', () => {
   const far = structuredClone(builtIn('mumbai')!);
   Object.assign(far.sites[0]!, { lon: 0, lat: 0 });
   Object.assign(far.sites[1]!, { lon: 180, lat: 0 });

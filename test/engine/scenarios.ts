@@ -6,7 +6,7 @@ export const constant = (micros: number) => ({ kind: 'constant', micros }) as co
 
 type Essentials = Pick<Scenario, 'name' | 'duration' | 'sites' | 'fibres' | 'services'>;
 
-/** By default each site has one host of the same name, and there are no clients or faults. */
+/** Builds a scenario. By default each site has one host of the same name, and there are no clients or faults. */
 export const scenarioFrom = (parts: Essentials & Partial<Scenario>): Scenario => ({
   version: 1,
   detectionDelay: ms(200),

@@ -38,7 +38,7 @@ const isUnanswered = ({ outcome }: OperationRecord) =>
 const paid = ({ op, outcome }: OperationRecord): number =>
   outcome === 'ok' && op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-it('the metric for money created by refunds matches the banks’ balances, payment by payment @prove', () => {
+it('the metric for money created by refunds, and its per-payment breakdown, match the rise in the banks’ balances @prove', () => {
   const setup = { variant: 'answers-lost', strategy: 'hasty' };
   const { run, value, cases, casesAmount, count } = play('upi-evening', setup, 170);
   const atFirst = 3 * 5000 + 240 * 10_000;
@@ -94,7 +94,7 @@ it('the scoreboard’s overdrafts and lost debits match the wallets’ balances 
   ]);
 });
 
-it('the scoreboard’s totals of card sales declined later and of queued bank (NEFT) transfers match the account balances @prove', () => {
+it('the scoreboard’s totals for late-declined card sales and for queued bank (NEFT) transfers match the balances @prove', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -

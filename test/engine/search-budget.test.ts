@@ -11,10 +11,7 @@ function whole(process: number, f: string, asked: unknown, answered: unknown, ke
   ] satisfies RecordedEvent[];
 }
 
-/**
- * A non-linearizable queue history that is slow to check. It has 12 concurrent enqueues, then dequeues that return the
- * value 1 twice although it was enqueued only once.
- */
+/** A queue history that is slow to check: 12 concurrent enqueues, then dequeues that wrongly return 1 twice. */
 function hopeless(key: string): RecordedEvent[] {
   const put = Array.from({ length: 12 }, (_, at) =>
     whole(100 + at, 'enqueue', at % 11, at % 11, key),
@@ -97,7 +94,7 @@ test('a violation’s proof includes the writes whose values were read', () => {
   expect(proofOf({ id: 'texts', model: 'kv-append', init: '', events })).toEqual([0, 1, 2]);
 });
 
-test('the violation proof for a stale `get` names the value that it should have returned, including the append that it missed', () => {
+test('when a stale `get` misses an append, the violation proof names the full value that it should have returned', () => {
   const asked = [...whole(1, 'append', 'a', 'a', 'k'), ...whole(1, 'append', 'b', 'b', 'k')];
   const events = [...asked, ...whole(2, 'get', null, 'a', 'k')];
   const judged = judgeLinearizable({ id: 'texts', model: 'kv-append', init: '', events });

@@ -10,7 +10,7 @@ test('the linearizability search’s cache retains every configuration and count
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('a search state is skipped if an equal one was already reached using no more operations of unknown outcome', () => {
+test('the search skips a state that it has already reached using the same number or fewer operations of unknown outcome', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

@@ -1,7 +1,4 @@
-/**
- * Tests that fixed histories catch typical checker bugs. Each bug is simulated by distorting the real checker's input,
- * and must produce a wrong verdict on its history.
- */
+/** Tests that fixed histories catch typical checker bugs, each simulated by distorting the real checker's input. */
 import { describe, expect, test } from 'vitest';
 import { judgeLinearizable, operationsOf } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
@@ -44,7 +41,7 @@ function ofKey(events: Events, key: string): Events {
 
 interface Mutant {
   readonly says: (input: RecordedHistory) => boolean;
-  /** The history that exposes the fault; `truth` is its correct verdict. */
+  /** A history that exposes the injected bug; `truth` is that history's correct verdict. */
   readonly caughtBy: RecordedHistory;
   readonly truth: boolean;
 }
@@ -152,9 +149,12 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
 };
 
-describe('a fixed example history exposes a deliberately faulty checker that', () => {
-  test.each(Object.entries(MUTANTS))('%s', (_, { says, caughtBy, truth }) => {
-    expect(holds(caughtBy)).toBe(truth);
-    expect(says(caughtBy)).toBe(!truth);
-  });
+describe('a fixed example history exposes each deliberately faulty checker', () => {
+  test.each(Object.entries(MUTANTS))(
+    'the example history exposes a faulty checker that %s',
+    (_, { says, caughtBy, truth }) => {
+      expect(holds(caughtBy)).toBe(truth);
+      expect(says(caughtBy)).toBe(!truth);
+    },
+  );
 });

@@ -56,7 +56,7 @@ test('in a keyed history, a scalar or array initial value applies to every key',
   }
 });
 
-test.each(LINEARIZABLE)('linearizable: %s', (_, history) => {
+test.each(LINEARIZABLE)('this history is judged linearizable: %s', (_, history) => {
   expect(judgeLinearizable(history).verdict).toBe('ok');
 });
 
@@ -298,7 +298,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
 ];
 
 test.each(NOT_LINEARIZABLE)(
-  'finds the expected minimal set of operations that shows the violation (the witness): %s',
+  'the checker finds the expected witness (a minimal set of operations that shows the violation): %s',
   (_, history, expected) => {
     const { witness } = judgeLinearizable(history);
     const { operations, blame, fine, edges } = witness!;

@@ -47,7 +47,7 @@ test('validation rejects SERIAL for a CRDT key', () => {
   expect(resolved).toMatchObject({ problem: { parameters: { how: 'serial-merging' } } });
 });
 
-test('a mode switch into the SERIAL level is rejected', () => {
+test('switching mid-run to a mode that uses the SERIAL consistency level is rejected', () => {
   const run = serialRun({}, switchTo('ap', ms(1000)), switchTo('tunable', ms(2000)));
   const { scenario } = createSimulation(serialRun());
   expect(checkRunReferences(run, scenario)?.problem).toMatchObject({
@@ -57,7 +57,7 @@ test('a mode switch into the SERIAL level is rejected', () => {
 });
 
 test.each(['ap', 'cp'] as const)(
-  'a SERIAL payment is debited at most once, whenever a switch to %s interrupts it',
+  'no matter when a switch to mode %s interrupts a SERIAL payment, the payment is debited at most once',
   (mode) => {
     for (let after = 0; after <= 200; after += 20) {
       const simulation = played(

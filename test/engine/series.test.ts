@@ -65,7 +65,7 @@ test('clients that are cut off from every replica count as a separate side of th
 });
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  '%s: each second of the series counts the operations that ended in it',
+  'in mode %s, each second of the time series counts the operations that ended in that second',
   (mode) => {
     const simulation = played({ mode, interventions: [cut(2500, ISLAND)] }, 6400);
     const { seconds, violations } = simulation.measures();

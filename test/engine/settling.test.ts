@@ -51,9 +51,9 @@ function eventually({ at, mode = 'ap', dynamo = {}, timeline = [...during, heal]
 const NOT_YET = 'unknown: unsettled';
 const NO_REPAIR: DynamoScenarioSettings = { hintedHandoff: false, antiEntropyInterval: 0 };
 
-describe('the check for eventual consistency gives no verdict', () => {
+describe('cases in which the check for eventual consistency gives no verdict', () => {
   test.each<Mode>(['cp', 'ap', 'tunable'])(
-    'in mode %s, while writes that a replica missed are still in flight to it',
+    'gives no verdict in mode %s while a replica is still waiting for writes that it missed',
     (mode) => {
       expect(eventually({ at: HEAL + 5, mode })).toBe(NOT_YET);
       expect(eventually({ at: HEAL + ms(20_000), mode })).toBe('ok');
@@ -69,16 +69,16 @@ describe('the check for eventual consistency gives no verdict', () => {
       'a cable loses everything',
       { kind: 'set', at: HEAL + 1, path: 'fibres.harbour.loss', value: 1 },
     ],
-  ])('if at the end of the run %s', (_, fault) => {
+  ])('gives no verdict if, at the end of the run, %s', (_, fault) => {
     const timeline = [...during, heal, fault];
     expect(eventually({ at: ms(60_000), dynamo: NO_REPAIR, timeline })).toBe(NOT_YET);
   });
 
-  test('if the run ends right after a write', () => {
+  test('there is no verdict if the run ends right after a write', () => {
     expect(eventually({ at: ms(4000), timeline: [pay(ms(3990), 'asha', 100)] })).toBe(NOT_YET);
   });
 
-  test('if replicas converge only by read repair and no read has happened', () => {
+  test('the verdict stays open when replicas converge only by read repair and no read has happened', () => {
     const main = { ...mumbai.services['main']!, mode: 'ap' as const, dynamo: NO_REPAIR };
     const scenario = {
       ...mumbai,
@@ -92,12 +92,12 @@ describe('the check for eventual consistency gives no verdict', () => {
 });
 
 describe('eventual consistency is violated', () => {
-  test('if replicas have no mechanism to exchange missed writes', () => {
+  test('when replicas have no mechanism to exchange missed writes, eventual consistency is violated', () => {
     expect(eventually({ at: HEAL + ms(300), dynamo: NO_REPAIR })).toBe(NOT_YET);
     expect(eventually({ at: HEAL + ms(3000), dynamo: NO_REPAIR })).toBe('violated');
   });
 
-  test('if anti-entropy skips some keys, once every pair of replicas has had time to sync', () => {
+  test('when anti-entropy skips some keys, the violation is reported once every pair of replicas has had time to sync', () => {
     const keys = Array.from({ length: 24 }, (_, i) => `wallet-${i}`);
     const change = { kind: 'pay', amount: 1 } as const;
     const asked = keys.map((key, i): Intervention => {

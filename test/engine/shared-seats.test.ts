@@ -147,8 +147,7 @@ test('after a switch to CP during a partition, the majority side can sell every 
   go(8000, buy('imran', 61));
   go(9000, buy('imran', 60));
   go(10_000, { kind: 'switch', service: 'seats', mode: 'ap' });
-  // Both purchases fail. The service is in AP mode again but still partitioned, so neither side knows how many seats
-  // are left.
+  // Both purchases fail: back in AP mode but still partitioned, neither side knows how many seats are left.
   go(12_000, buy('joseph', 1));
   go(13_000, buy('imran', 1));
   go(14_000, { kind: 'heal', fibres: around! });

@@ -64,20 +64,19 @@ describe('a Raft learner that receives log entries at fixed intervals', () => {
       simulation.runUntil(3990 * MS);
       expect(applied(simulation, 1)).toBe(shipped);
       expect(applied(simulation, 2)).toBeGreaterThan(shipped + 10);
-      // No request goes unanswered: between shipments of log entries, the learner still gets heartbeats, so it knows
-      // the leader and can forward requests to it.
+      // All requests are answered: between log shipments, heartbeats tell the learner which leader to forward to.
       expect(value(simulation, 'unanswered')).toBe(0);
     },
   );
 
-  test('receives every log entry immediately, instead of once per shipping interval, if it is made a voter', () => {
+  test('receives every log entry immediately once it is made a voter', () => {
     const simulation = played({ ...ASYNC, members: ['a', 'b'] }, []);
     expect(value(simulation, 'latency', { percentile: 100 })).toBeLessThan(100);
   });
 });
 
 describe('a forced takeover, which promotes a replica without an election', () => {
-  test('loses the writes that were not yet shipped, and reports them while the old primary is still down', () => {
+  test('writes that were not yet replicated are lost, and are reported as lost even while the old primary is still down', () => {
     const simulation = played(
       ASYNC,
       [{ kind: 'crash', at: 3500 * MS, host: 'a' }, takeover(5 * S, 'b')],
@@ -92,11 +91,10 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(lost.every(({ finishedAt }) => finishedAt > 3 * S && finishedAt < 3520 * MS)).toBe(true);
   });
 
-  test('creates two primaries during a partition, and the old primary rolls back once it heals', () => {
+  test('a takeover during a partition creates two primaries, and the old one rolls back once the partition heals', () => {
     const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b'), heal(8 * S)], 7 * S);
     expect(leaders(simulation)).toEqual(['a', 'b']);
-    // There are now two primaries. The `stored` metric must report the new primary's value (replica 1), even though the
-    // old primary has the longer log.
+    // Of the two primaries, `stored` must report the new one (replica 1), although the old one has the longer log.
     expect(value(simulation, 'stored', { key: 'x' })).toBe(simulation.held(1, 'x')!.data);
     simulation.runUntil(12 * S);
     expect(leaders(simulation)).toEqual(['b']);
@@ -114,7 +112,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(value(simulation, 'unanswered', { host: 'b', from: 7 * S })).toBe(0);
   });
 
-  test('is overridden by a later takeover: the later primary keeps its writes and the earlier one loses writes', () => {
+  test('is overridden by a later takeover: the later primary keeps its writes, and the earlier primary loses some', () => {
     const simulation = played(ASYNC, [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -126,7 +124,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
   });
 
-  test('forced on the current leader removes an unreachable follower from the voters, so that waiting writes are acknowledged', () => {
+  test('a takeover by the current leader removes an unreachable follower from the voters, so waiting writes are acknowledged', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
@@ -134,16 +132,15 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(simulation.measures().agree).toBe(true);
   });
 
-  test('by the current leader completes the reads that were waiting for an unreachable follower', () => {
+  test('when forced on the current leader, it completes the reads that were waiting for an unreachable follower', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const timeline = [cut(3 * S), asks(3010 * MS, 'a'), takeover(3040 * MS, 'a')];
     expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
   });
 
-  test('by the current leader serves the requests that were queued during a leadership transfer', () => {
+  test('when the current leader takes over during a leadership transfer, it serves the requests that were queued', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
-    // `b`, the target of the leadership transfer, replies to the leader at 3,028 ms. It is then cut off before the
-    // payment's log entry reaches it.
+    // The transfer's target, `b`, replies at 3,028 ms and is cut off before the payment's log entry reaches it.
     const timeline = [
       transfer(3 * S, 'b'),
       asks(3025 * MS, 'a', 'pay'),
@@ -155,7 +152,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(outcomes(played(raft, timeline, 4 * S, { clients }))).toEqual(['ok', 'ok']);
   });
 
-  test('rolls back writes, and they are still reported as lost after a later switch to AP', () => {
+  test('writes that a takeover rolled back are still reported as lost after a later switch to AP', () => {
     const toAp = { kind: 'switch', at: 9 * S, service: 'main', mode: 'ap' };
     const simulation = played(
       ASYNC,
@@ -201,7 +198,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
 });
 
 describe('the metrics of a failover', () => {
-  test('give the recovery point (RPO) and recovery time (RTO) after the primary crashes', () => {
+  test('the metrics give the recovery point (RPO) and recovery time (RTO) after the primary crashes', () => {
     const timeline = [
       { kind: 'crash', at: 3500 * MS, host: 'a' },
       takeover(5 * S, 'b', { delay: S }),
@@ -244,7 +241,7 @@ describe('the metrics of a failover', () => {
   });
 
   test.each([100_000, 2])(
-    'include a follower’s replication lag, when a snapshot is taken every %i log entries',
+    'a follower’s replication lag is measured correctly when a snapshot is taken every %i log entries',
     (snapshotAfter) => {
       const simulation = played({ ...ASYNC, snapshotAfter }, [cut(3500 * MS)], 7 * S);
       const seen = simulation.held(1, 'x')!.data!;
@@ -261,24 +258,27 @@ describe('a Raft leader’s planned transfer', () => {
     ['to a learner, which takes the leader’s vote', ASYNC, {}, ['b']],
     ['to a voter, under leases', { members: ['a', 'b'], reads: 'lease' }, {}, ['a', 'b']],
     ['to new voters', ASYNC, { hosts: ['b', 'c'] }, ['b', 'c']],
-  ])('of leadership (%s) loses no write and fails no request', (_, raft, more, voters) => {
-    const timeline = [transfer(2 * S, 'a'), transfer(4500 * MS, 'b', more)];
-    const simulation = played({ ...raft, gather: 300 * MS }, timeline, 4700 * MS);
-    expect(leaders(simulation)).toEqual(['b']);
-    simulation.runUntil(12 * S);
-    expect(simulation.deciders('main', 'x', ['a', 'b', 'c'])).toEqual([voters]);
-    expect(value(simulation, 'unanswered')).toBe(0);
-    expect(simulation.measures().verdict).toBe('ok');
-  });
+  ])(
+    'a planned leadership transfer (%s) loses no write and fails no request',
+    (_, raft, more, voters) => {
+      const timeline = [transfer(2 * S, 'a'), transfer(4500 * MS, 'b', more)];
+      const simulation = played({ ...raft, gather: 300 * MS }, timeline, 4700 * MS);
+      expect(leaders(simulation)).toEqual(['b']);
+      simulation.runUntil(12 * S);
+      expect(simulation.deciders('main', 'x', ['a', 'b', 'c'])).toEqual([voters]);
+      expect(value(simulation, 'unanswered')).toBe(0);
+      expect(simulation.measures().verdict).toBe('ok');
+    },
+  );
 
-  test('of leadership to an unreachable replica is abandoned without interrupting service', () => {
+  test('a planned leadership transfer to an unreachable replica is abandoned without interrupting service', () => {
     const simulation = played(ASYNC, [cut(3 * S), transfer(3100 * MS, 'b'), heal(5 * S)]);
     expect(leaders(simulation)).toEqual(['a']);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
     expect(value(simulation, 'latency', { host: 'a', percentile: 100 })).toBeLessThan(20);
   });
 
-  test('of leadership to the current leader is rejected', () => {
+  test('is rejected if its target is already the leader', () => {
     const simulation = played(ASYNC, [], 2 * S);
     expect(simulation.intervene(transfer(3 * S, 'a'))).toEqual({ kind: 'changes-nothing' });
   });
@@ -300,16 +300,19 @@ describe('Raft local reads at a learner (a non-voting replica) that is partition
   test.each([
     ['refuse', 'too-old'],
     ['forward', 'no-leader'],
-  ])('fail once the staleness bound `maxAge` is exceeded (whenStale: %s)', (whenStale, reason) => {
-    const simulation = local({ maxAge: '3 s', whenStale });
-    expect(value(simulation, 'availability', { ...reads, from: 2 * S, to: 6700 * MS })).toBe(1);
-    const late = { ...reads, from: 7 * S };
-    expect(value(simulation, 'requests', { ...late, reason })).toBe(
-      value(simulation, 'requests', late),
-    );
-  });
+  ])(
+    'the reads fail once the staleness bound `maxAge` is exceeded (`whenStale`: %s)',
+    (whenStale, reason) => {
+      const simulation = local({ maxAge: '3 s', whenStale });
+      expect(value(simulation, 'availability', { ...reads, from: 2 * S, to: 6700 * MS })).toBe(1);
+      const late = { ...reads, from: 7 * S };
+      expect(value(simulation, 'requests', { ...late, reason })).toBe(
+        value(simulation, 'requests', late),
+      );
+    },
+  );
 
-  test('never exceed the staleness bound if the service has only one host', () => {
+  test('if the service has only one host, its local reads never exceed the staleness bound', () => {
     const { services, clients } = sites({ reads: 'local', maxAge: S, whenStale: 'refuse' }, []);
     const simulation = played({}, [], 12 * S, {
       services: { main: { ...services.main, hosts: ['a'] } },
@@ -319,7 +322,7 @@ describe('Raft local reads at a learner (a non-voting replica) that is partition
     expect(value(simulation, 'age')).toBeLessThan(200);
   });
 
-  test('are bypassed by a client that sets `linearizableReads`, so the history stays linearizable', () => {
+  test('a client that sets `linearizableReads` bypasses local reads, so the history stays linearizable', () => {
     const clients = sites({}, []).clients.map((client) => ({ ...client, linearizableReads: true }));
     expect(value(local({}), 'staleReads')).toBeGreaterThan(0);
     expect(local({}, { clients }).measures().verdict).toBe('ok');
@@ -329,7 +332,7 @@ describe('Raft local reads at a learner (a non-voting replica) that is partition
 describe('session consistency for reads that Raft replicas serve locally', () => {
   const raft = { ...ASYNC, reads: 'local', session: true };
 
-  test('a client with session guarantees gets a failed read from the old primary after it has written to the new one', () => {
+  test('after a client has written to the new primary, its session guarantees make a read at the old primary fail', () => {
     const timeline = [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -340,7 +343,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
     expect(outcomes(played(raft, timeline, 8 * S, QUIET))).toEqual(['ok', 'too-old']);
   });
 
-  test('keeps serving reads after a switch to AP and back has replaced the Raft log', () => {
+  test('reads are still served after the Raft log has been replaced by a switch to AP and back', () => {
     const timeline = [
       takeover(2 * S, 'a'),
       asks(3 * S, 'a', 'pay'),
@@ -353,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('a scripted move of a client to another host is dropped if a strategy puts the client on a service lacking that host', () => {
+test('when a strategy moves a client to another service, a scripted move to a host outside that service is dropped', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -370,7 +373,7 @@ test('a scripted move of a client to another host is dropped if a strategy puts 
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('a client at a learner can miss another client’s writes, but not when session guarantees are on', () => {
+test('a client that reads from a learner replica can miss another client’s writes, unless session guarantees are on', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],

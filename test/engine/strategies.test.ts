@@ -29,13 +29,12 @@ test('if a run’s settings select several strategies, only the last one applies
   expect(boardsOf([choose('say-how-old'), choose('guess')])).toEqual({ mode: 'ap' });
 });
 
-test('a run’s mode and settings override its strategy, whatever their order', () => {
+test('a run’s mode and settings override its strategy, whether they are set before or after it', () => {
   expect(boardsOf([choose('guess')], { mode: 'tunable' }).mode).toBe('tunable');
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
   expect(boardsOf([own, choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
-  // The `asShipped` setting applies upstream defaults (etcd, Cassandra, Dynamo) only to unset options, so it must not
-  // override the values that the strategy sets.
+  // `asShipped` applies upstream defaults only to unset options, so it must not override the strategy's values.
   const shipped = [{ path: 'asShipped', value: true }, choose('say-how-old')];
   expect(boardsOf(shipped).dynamo).toMatchObject({ age: true, darkAfter: 10_000_000 });
 });
@@ -80,11 +79,14 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
     [{ path: 'clients.0.host', value: 'nowhere' }],
     { kind: 'unknown-reference', path: 'strategies.odd.0.value' },
   ],
-])('a scenario whose strategy sets %s fails validation, with the path', (_, odd, problem) => {
-  const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
-  expect(parseScenario(scenario)).toMatchObject({ ok: false, problem });
-  expect(scenarioProblems(scenario)).toEqual([expect.objectContaining(problem)]);
-});
+])(
+  'if a scenario’s strategy sets %s, validation fails and reports the field’s path',
+  (_, odd, problem) => {
+    const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
+    expect(parseScenario(scenario)).toMatchObject({ ok: false, problem });
+    expect(scenarioProblems(scenario)).toEqual([expect.objectContaining(problem)]);
+  },
+);
 
 test('a strategy whose settings are valid only in combination is accepted', () => {
   const elsewhere = [

@@ -1,7 +1,4 @@
-/**
- * Tests that validating a case study does a limited amount of work. The work is measured as the number of scenarios
- * that validation resolves.
- */
+/** Tests that validating a case study does limited work, measured as the number of scenarios that it resolves. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { fileOf, systemOf } from '../../src/engine/systems/carried.ts';
@@ -11,10 +8,7 @@ import { SetupResolver } from '../../src/engine/systems/setup-resolver.ts';
 beforeEach(() => void vi.spyOn(SetupResolver.prototype, 'resolve'));
 afterEach(() => vi.restoreAllMocks());
 
-/**
- * Counts how many scenarios `SetupResolver.resolve` actually built. A cached scenario is returned as the same object,
- * so this is the number of distinct objects returned.
- */
+/** Counts the scenarios that `SetupResolver.resolve` built. Cache hits return the same object, so they count once. */
 function resolutions(): number {
   const { results } = vi.mocked(SetupResolver.prototype).resolve.mock;
   return new Set(results.filter(({ type }) => type === 'return').map(({ value }) => value)).size;
@@ -40,7 +34,7 @@ test('validation still resolves each distinct scenario only once when it has to 
   expect(resolutions()).toBe(3);
 });
 
-test('a case study with more than 128 distinct configurations is rejected after resolving only 128', () => {
+test('a case study with more than 128 distinct configurations is rejected, and only the first 128 are resolved', () => {
   const tries = triesOf((step) => ({
     kind: 'settings',
     settings: [{ path: 'detectionDelay', value: 1000 * (step + 1) }],

@@ -93,12 +93,12 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in case study $scenario.name', (syste
     expect(JSON.parse(JSON.stringify(system))).toStrictEqual(system);
   });
 
-  test('names its gallery group in the `teaches` field', () => {
+  test('has a `teaches` field that names one of the gallery’s topics', () => {
     expect(TOPICS).toContain(system.teaches);
   });
 
   test.each(['hi-Latn', 'hi'] as const)(
-    'has the same keys and placeholders in %s as in English',
+    'has the same message keys and placeholders in the language %s as in English',
     async (language) => {
       const [english, other] = await Promise.all([loadText(name, 'en'), loadText(name, language)]);
       expect(placeholdersOf(other)).toEqual(placeholdersOf(english));
@@ -115,7 +115,7 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in case study $scenario.name', (syste
   });
 });
 
-test('the check of a case study’s references reports hosts, keys, metrics and texts that do not exist', async () => {
+test('validating a case study reports references to hosts, keys, metrics and texts that do not exist', async () => {
   const planted: Try = {
     id: 'wait',
     from: 0,
@@ -173,13 +173,13 @@ describe('the message shown at the end of a case study’s run', () => {
     [1, ['some']],
     [2, ['many', 'some']],
   ])(
-    'is the first ending whose condition holds, followed by the next match if that ending sets `continues` (n = %s)',
+    'with n = %s, the first ending whose condition holds is shown, plus the next one that holds if it sets `continues`',
     (n, keys) => {
       expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
     },
   );
 
-  test('comes from the demo if one of its conditions holds, and otherwise from the case study', () => {
+  test('the demo’s own ending is shown if its condition holds, and otherwise the case study’s ending is shown', () => {
     expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);
     expect(endingOf({ endings }, tried, { n: 0 })).toEqual(['none']);
     expect(endingOf({}, tried, { n: 0 })).toEqual([]);

@@ -61,7 +61,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
     .filter(([name]) => few?.includes(name) ?? true);
 
   test.each(setups)(
-    'measures every metric within its expected range in the run %s @prove',
+    'in the run %s, every metric is within its expected range @prove',
     (_, setup) => {
       const values = measureClaims(system, setup, 7);
       expect(values.size).toBeGreaterThan(0);
@@ -73,7 +73,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   );
 });
 
-test('a case study’s expected result is reported as failed if the condition that triggers its fault never occurs', () => {
+test('when a fault’s trigger condition never occurs, the case study’s expected result is reported as failed', () => {
   // The fault waits for a two-phase commit to be prepared, which never happens without the claim's strategy.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
@@ -84,7 +84,7 @@ test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
 ])(
-  'the case study %s as exported by the public API gives the same metrics as the internal one, in the run %s',
+  'for the case study %s and its run %s, the public API gives the same metrics as the internal definition',
   (name, run) => {
     const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
     const [{ runs, claims, unmeasured }, system] = [

@@ -25,58 +25,61 @@ describe.each([
   ['a clock a minute ahead at b', { b: 60 * S }],
   ['a clock a minute ahead at c', { c: 60 * S }],
   ['clocks a minute behind', { b: -60 * S, c: -60 * S }],
-])('Raft takeovers with %s', (_, offsets: Record<string, number>) => {
-  function under(rules: object[], timeline: object[]): Simulation {
-    const { hosts, services, ...rest } = sites(ASYNC, timeline);
-    const scenario = {
-      ...rest,
-      hosts: hosts.map((host) => ({ ...host, clockOffset: offsets[host.id] ?? 0 })),
-      services: { main: { ...services.main, policy: { every: 100 * MS, rules } } },
-      clients: [],
-    };
-    return played(scenario, 7 * S);
-  }
-  const failover = (host: string, silentAfter: number) => ({
-    id: host,
-    hosts: [host],
-    when: { silent: ['a'], silentAfter },
-    takeover: true,
-  });
-  const apart = [
-    { kind: 'cut', at: S, fibres: ALL_LINKS },
-    { kind: 'heal', at: 5 * S, fibres: ALL_LINKS },
-  ];
+])(
+  'Raft takeovers (a replica is made leader by force), with %s',
+  (_, offsets: Record<string, number>) => {
+    function under(rules: object[], timeline: object[]): Simulation {
+      const { hosts, services, ...rest } = sites(ASYNC, timeline);
+      const scenario = {
+        ...rest,
+        hosts: hosts.map((host) => ({ ...host, clockOffset: offsets[host.id] ?? 0 })),
+        services: { main: { ...services.main, policy: { every: 100 * MS, rules } } },
+        clients: [],
+      };
+      return played(scenario, 7 * S);
+    }
+    const failover = (host: string, silentAfter: number) => ({
+      id: host,
+      hosts: [host],
+      when: { silent: ['a'], silentAfter },
+      takeover: true,
+    });
+    const apart = [
+      { kind: 'cut', at: S, fibres: ALL_LINKS },
+      { kind: 'heal', at: 5 * S, fibres: ALL_LINKS },
+    ];
 
-  test.each([
-    [S, 2 * S],
-    [2 * S, S],
-  ])(
-    'if two hosts take over automatically without knowing of each other, the one listed later wins (case %#)',
-    (b, c) => {
-      expect(leaders(under([failover('b', b), failover('c', c)], apart))).toEqual(['c']);
-    },
-  );
+    test.each([
+      [S, 2 * S],
+      [2 * S, S],
+    ])(
+      'if two hosts take over automatically without knowing of each other, the one listed later wins (case %#)',
+      (b, c) => {
+        expect(leaders(under([failover('b', b), failover('c', c)], apart))).toEqual(['c']);
+      },
+    );
 
-  test('an automatic takeover overrides an earlier takeover that its replica knows of', () => {
-    const crash = { kind: 'crash', at: 2 * S, host: 'a' };
-    expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
-  });
+    test('an automatic takeover overrides an earlier takeover if the replica that takes over knows of the earlier one', () => {
+      const crash = { kind: 'crash', at: 2 * S, host: 'a' };
+      expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
+    });
 
-  test('a manual takeover overrides an earlier automatic one', () => {
-    expect(leaders(under([failover('c', S)], [...apart, takeover(4 * S, 'a')]))).toEqual(['a']);
-  });
+    test('a manual takeover overrides an earlier automatic one', () => {
+      expect(leaders(under([failover('c', S)], [...apart, takeover(4 * S, 'a')]))).toEqual(['a']);
+    });
 
-  test('a manual leadership transfer succeeds after an automatic takeover', () => {
-    const transfer = { kind: 'transfer', at: 6 * S, service: 'main', host: 'a' };
-    expect(leaders(under([failover('b', S)], [...apart, transfer]))).toEqual(['a']);
-  });
+    test('a manual leadership transfer succeeds after an automatic takeover', () => {
+      const transfer = { kind: 'transfer', at: 6 * S, service: 'main', host: 'a' };
+      expect(leaders(under([failover('b', S)], [...apart, transfer]))).toEqual(['a']);
+    });
 
-  test('a policy can change the voters after a manual takeover', () => {
-    const rule = { id: 'both', hosts: ['b'], when: { silent: ['c'] }, members: ['a', 'b'] };
-    const simulation = under([rule], [takeover(S, 'b'), { kind: 'crash', at: 2 * S, host: 'c' }]);
-    expect(simulation.deciders('main', 'x', ['a', 'b'])).toEqual([['a', 'b']]);
-  });
-});
+    test('a policy can change the set of voting replicas after a manual takeover', () => {
+      const rule = { id: 'both', hosts: ['b'], when: { silent: ['c'] }, members: ['a', 'b'] };
+      const simulation = under([rule], [takeover(S, 'b'), { kind: 'crash', at: 2 * S, host: 'c' }]);
+      expect(simulation.deciders('main', 'x', ['a', 'b'])).toEqual([['a', 'b']]);
+    });
+  },
+);
 
 describe('a failover of a service that a multi-step payment calls', () => {
   const flow = {
@@ -134,7 +137,7 @@ describe('a failover of a service that a multi-step payment calls', () => {
     },
   );
 
-  test('the `notApplied` filter finds the debits that the new primary lacks, even while the old primary still serves requests', () => {
+  test('while the old primary still serves requests, the `notApplied` filter finds the debits that the new primary lacks', () => {
     const simulation = played(shop(100_000), 3900 * MS);
     const { operations } = evaluate({ measure: 'ok', notApplied: ['debit'] }, simulation);
     expect(operations).toEqual(missingFromBooks(simulation));

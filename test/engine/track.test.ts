@@ -24,7 +24,7 @@ describe('metrics of how a value changes across one client’s reads', () => {
     ['largestRise', 1],
     ['largestDrop', -1],
   ] as const)(
-    'the measure %s is the largest change between two consecutive reads, and identifies the later of the two',
+    'the measure %s gives the largest such change between two consecutive reads, and identifies the later read',
     (measure, sign) => {
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);
@@ -33,7 +33,7 @@ describe('metrics of how a value changes across one client’s reads', () => {
     },
   );
 
-  test('longestUnchanged is the longest time from first reading a value to first reading the next', () => {
+  test('`longestUnchanged` is the longest time from the first read of a value to the first read of the next value', () => {
     const changes = reads.filter((_, i) => values[i] !== values[i - 1]);
     const gaps = changes.slice(1).map((one, i) => one.finishedAt - changes[i]!.finishedAt);
     expect(evaluate({ measure: 'longestUnchanged', client }, run).value).toBe(
@@ -42,7 +42,7 @@ describe('metrics of how a value changes across one client’s reads', () => {
   });
 
   test.each([50, 100])(
-    'valueAge at percentile %i is the time from the start of a write to the end of a read that returned its value',
+    'the `valueAge` metric at percentile %i is the time from a write’s start to the end of a read that returned its value',
     (percentile) => {
       const writtenAt = (data: number): number =>
         run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)
@@ -83,7 +83,7 @@ describe('a track: the route along which a client moves', () => {
     [{ toSite: 'bkc' }, ['track.toSite duplicate']],
     [{ speed: 0 }, ['track.speed out-of-range']],
   ])(
-    'settings for tracking a moving client with the fields %j give the validation problems %j',
+    'when the track’s fields are set to %j, validation reports the problems %j',
     (change, expected) => {
       const file = writtenSystem({ ...DELIVERY, track: { ...track, ...change } });
       const { problems } = judgeSystem(file, false);

@@ -17,7 +17,7 @@ const waited = ({ simulation }: ReturnType<typeof reported>): number[] =>
     ({ invokedAt, finishedAt }) => Math.round((finishedAt - invokedAt) / 1e5) / 10,
   );
 
-test('a follower that still hears from its leader ignores vote requests from a node that is cut off from that leader', () => {
+test('if a node is cut off from the leader, a follower that still hears the leader ignores that node’s vote requests', () => {
   const acts = [isolation('block', 2500, 'west', ['north']), ...steadily('east')];
   const shipped = reported(raft({ preVote: false }), acts, SHIPPED).report;
   expect(shipped.availability.overall).toBe(1);
@@ -29,7 +29,7 @@ test('a follower that still hears from its leader ignores vote requests from a n
 test.each([
   [3000, 1],
   [600, 0],
-])('a leader whose disk syncs take %i ms causes %i changes of leader', (sync, replaced) => {
+])('when a leader’s disk syncs take %i ms, the leader changes %i times', (sync, replaced) => {
   const slow: Intervention = {
     kind: 'set',
     at: ms(2500),
@@ -62,7 +62,7 @@ describe('with etcd’s defaults, a request sent to a replica that cannot reach 
     reads(12_000, 'east'),
   ];
 
-  test('is applied once a leader is reachable', () => {
+  test('the request is applied once a leader becomes reachable', () => {
     const { answers, simulation } = reported(raft(), healed, SHIPPED);
     expect(answers).toEqual(['ok', 'ok']);
     expect(simulation.history[1]!.seen!.data).toBe(895);
@@ -111,7 +111,7 @@ describe('leadership metrics', () => {
     { kind: 'pause', at: ms(4000), host: 'north' },
     isolation('block', 4000, 'north'),
   ])(
-    'report the time without a leader, from a fault on the leader ($kind) until the next election',
+    'when the leader suffers a fault ($kind), the metrics report the time without a leader until the next election',
     (fault) => {
       const { simulation, report } = reported(raft(), [fault]);
       const elected = simulation.notes.findLast(({ note }) => note.kind === 'became-leader')!.time;
@@ -122,7 +122,7 @@ describe('leadership metrics', () => {
     },
   );
 
-  test('count the time without a leader, up to the end of the run or a switch to AP', () => {
+  test('measure the time without a leader, which stops counting when the run ends or switches to AP', () => {
     const apart = [isolation('block', 4000, 'north'), isolation('block', 4000, 'east')];
     expect(metricsOf(apart)).toMatchObject({
       'raft.leaderChanges': 0,
@@ -135,7 +135,7 @@ describe('leadership metrics', () => {
     expect(switched['raft.longestLeaderlessMs']).toBe(5000);
   });
 
-  test('are absent for a service without leaders', () => {
+  test('a service without leaders has no leadership metrics', () => {
     expect(reported(triangle({}), []).report.metrics).not.toHaveProperty(['raft.leaderChanges']);
   });
 });

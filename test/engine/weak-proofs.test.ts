@@ -152,15 +152,14 @@ test('the proof that two updates conflict in real time includes the write that b
   expect(proof).toMatchObject({ kind: 'cycle', operations: [0, 1, 2], blame: 2 });
 });
 
-test('a read of a value whose write later failed is proved invalid as a read of a never-written value (`thin-air`)', () => {
+test('when a write fails after its value was read, the proof reports a read of a value that nobody wrote (`thin-air`)', () => {
   const rungsWhere = (history: RecordedHistory, refused: number) => {
     const { records } = imported(history)!;
     return modelReportOf(
       records.map((one, at) => (at === refused ? { ...one, outcome: 'failed' as const } : one)),
     ).rungs;
   };
-  // The history's first operation (the `cas` that writes 1) is marked as failed below. The update that read 1 then saw
-  // a value that nobody wrote, which is a thin-air read.
+  // The `cas` that writes 1 is marked as failed below, so the update that read 1 saw a value that nobody wrote.
   const fork = drawn('update-register', 0)`
     [------]  cas [0, 1]
      [-]      update 2 → [1, 2]
@@ -171,7 +170,7 @@ test('a read of a value whose write later failed is proved invalid as a read of 
   expect(old['monotonic-reads'].proof).toMatchObject({ ...flaw, blame: 0 });
 });
 
-test('proofs of thin-air, future and intermediate reads name the reader and any writer', () => {
+test('the proof of a thin-air, future or intermediate read names the reader, and the writer if there is one', () => {
   const flaw = (...sessions: Parameters<typeof transactionsOf>[0]) => {
     const { kind, operations, blame } = judgeTransactions(transactionsOf(sessions)).rc.proof!;
     return [kind, operations, blame];

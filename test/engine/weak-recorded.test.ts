@@ -34,7 +34,7 @@ test.runIf(existsSync(file)).each([
   // Values repeat in this file, so a read's writer is often ambiguous.
   'fuzz-cas',
 ])(
-  '%s: linearizability matches the recorded verdict, and the weaker models are consistent with it',
+  '%s: the linearizability verdict matches the recorded one, and no weaker model’s verdict contradicts it',
   (name) => {
     const lines = readFileSync(recorded(name), 'utf8').trim().split('\n');
     let unknown = 0;

@@ -10,7 +10,7 @@ import { litmus } from '../property/litmus.ts';
 const { records } = imported(litmus('A w x 1\nB r x 1\nC u x 1 2'))!;
 const [write, read, update] = records as [OperationRecord, OperationRecord, OperationRecord];
 
-test('an operation’s reads and writes depend on its kind and outcome', () => {
+test('the reads and writes derived from an operation record depend on its kind and outcome', () => {
   const accessesOf = (record: OperationRecord, outcome: OperationRecord['outcome'] = 'ok') =>
     transactionsOfRecords([{ ...record, outcome }])[0]!.accesses.map(({ f, value }) => [f, value]);
   const [saw, made] = [
@@ -34,7 +34,7 @@ test('an operation’s reads and writes depend on its kind and outcome', () => {
   expect(accessesOf({ ...cas, seen: { id: read.id, data: 0 } }, 'declined')).toEqual([]);
 });
 
-test('a lost acknowledged write violates strong eventual but not eventual consistency', () => {
+test('a lost acknowledged write violates strong eventual consistency, but not eventual consistency', () => {
   const copies = { due: true, converged: true, forgotten: [] };
   const refused = { ...write, id: 1, outcome: 'failed' } as const;
   const held = convergenceOfReplicas([...records, refused], copies);
@@ -44,7 +44,7 @@ test('a lost acknowledged write violates strong eventual but not eventual consis
   expect(lost.eventual.verdict).toBe('ok');
 });
 
-test('open operations and those of unknown outcome count as pending', () => {
+test('operations count as pending if they are still open or their outcome is unknown', () => {
   const open = [write, { ...read, outcome: 'unknown' }, { ...update, outcome: null }] as const;
   expect(modelReportOf(open).counts).toMatchObject({ operations: 3, reads: 0, pending: 2 });
 });

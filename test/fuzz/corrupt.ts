@@ -64,10 +64,7 @@ const NASTY: readonly unknown[] = [
 
 type Holder = Record<string, unknown>;
 
-/**
- * Picks a random spot in nested data: an object or array, and one of its keys. It starts at the root and, at each
- * level, goes one level deeper with a probability of 80%.
- */
+/** Picks a random object or array in nested data, and one of its keys. It descends each level with probability 80%. */
 function somewhere(data: unknown, dice: Dice): readonly [holder: Holder, name: string] | null {
   let found: readonly [Holder, string] | null = null;
   for (let at = data; typeof at === 'object' && at !== null;) {

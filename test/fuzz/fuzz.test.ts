@@ -68,7 +68,7 @@ test.each([
   ['systems', PROVE ? 10_000 : 100],
   ['histories', PROVE ? 50_000 : 500],
 ] as const)(
-  'corrupted %s (%i inputs) are handled without a crash, in bounded work and memory',
+  'the readers handle corrupted %s (%i inputs) without a crash and with bounded work and memory',
   async (reader, inputs) => {
     const shares = await fuzzed(reader, inputs);
     expect(shares.flatMap(({ crashes }) => crashes)).toEqual([]);

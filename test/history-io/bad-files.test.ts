@@ -155,7 +155,7 @@ describe('an unreadable line in a history file', () => {
   });
 
   test.each([0, 1, 2])(
-    'invalidates the whole history that contains it (line index %i)',
+    'when line index %i is unreadable, the whole history that contains it is invalid',
     (damaged) => {
       const lines = [
         '{"process":0,"type":"invoke","f":"write","value":1}',
@@ -186,13 +186,13 @@ describe('the streaming reader rejects oversized input', () => {
     ['a text that is never closed', '[{:f "', 'read ', 100 * MB, 'too-long'],
     ['a remark without a line break', ';', 'read ', 100 * MB, 'too-long'],
     ['events without end', '', '{:process :a, :type :fail, :f :read}', MB, 'completes-nothing'],
-  ] as const)('%s', (_, first, piece, length, kind) => {
+  ] as const)('the reader reports a single problem for %s', (_, first, piece, length, kind) => {
     const records = readLong(first, piece, length);
     expect(records).toHaveLength(1);
     expect(problemOf(records[0])).toMatchObject({ kind, line: 1 });
   });
 
-  test('a history with more events than the limit allows @prove', () => {
+  test('the reader rejects a history that has more events than the limit allows @prove', () => {
     const event = '[0 :invoke :read nil]\n[0 :ok :read 1]\n';
     const records = readLong('', event, (RECORD_LIMITS.events / 2 + 1) * event.length);
     expect(problemOf(records[0])).toMatchObject({

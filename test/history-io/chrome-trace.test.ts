@@ -26,11 +26,11 @@ function traced(run: Run, end: number): { trace: ChromeTrace; simulation: Simula
   return { trace, simulation };
 }
 
-describe.each(['cp', 'ap'] as const)('a Chrome trace under %s', (mode) => {
+describe.each(['cp', 'ap'] as const)('exporting a Chrome trace of a run in %s mode', (mode) => {
   const { trace, simulation } = traced(runOf({ mode, interventions: FAULTS }), ms(3000));
   const events = trace.events(simulation);
 
-  test('is valid in the trace event format', () => {
+  test('the trace conforms to Chrome’s Trace Event Format', () => {
     expect(breachesOf(trace.text(simulation))).toEqual([]);
   });
 
@@ -85,7 +85,7 @@ describe.each(['cp', 'ap'] as const)('a Chrome trace under %s', (mode) => {
     expect(actual.map(({ name }) => name)).toContain('request: Asha to Nariman Point');
   });
 
-  test('does not affect the traced run', () => {
+  test('recording the trace does not affect the run', () => {
     const plain = simulated({ mode, interventions: FAULTS }, ms(3000));
     expect(simulation.traceHash()).toBe(plain.traceHash());
   });
@@ -121,7 +121,7 @@ describe('the trace format validator', () => {
     expect(actual(...events)).not.toEqual([]);
   });
 
-  test('accepts nested and consecutive slices, and matched spans and arrows', () => {
+  test('accepts nested and consecutive duration events, and correctly paired span and arrow events', () => {
     const inner = { ...slice, ts: 12, dur: 3 };
     expect(actual(slice, inner, { ...slice, ts: 20 }, begin, end, arrow, tip)).toEqual([]);
   });

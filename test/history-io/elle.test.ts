@@ -4,7 +4,7 @@ import { operationNotation } from '../../src/i18n/history-io/explanation-text.ts
 import { edn, judged, read } from './history-files.ts';
 
 const namesOf = (text: string) => judged(text).isolation!.anomalies.map(({ name }) => name);
-/** Writes each transaction as a completion only, with no process or invocation. */
+/** Formats each transaction as an EDN completion event, with no process and no invocation event. */
 const completed = (...transactions: string[]): string =>
   transactions
     .map((steps) => {
@@ -42,7 +42,7 @@ describe('the abbreviated transaction syntax that Jepsen’s Elle checker allows
     },
   );
 
-  test('a history is rejected if it has invocations but its first completion has none', () => {
+  test('a history that has invocations is rejected if its first completion has no matching invocation', () => {
     const text = edn('0 ok txn [[:w 1 1]]', '0 invoke txn [[:w 1 2]]');
     expect(read(text)).toMatchObject([{ problem: { kind: 'completes-nothing', line: 1 } }]);
   });
@@ -55,7 +55,7 @@ test.each([
   ['fewer steps', '[:r 1 nil]'],
   ['a write for a read', '[:w 1 4] [:w 2 5]'],
 ])(
-  'a transaction whose completion differs from its invocation (%s) is rejected at that line',
+  'a transaction is rejected, with its line number, if its completion differs from its invocation (%s)',
   (_, steps) => {
     const text = edn('0 invoke txn [[:r 1 nil] [:w 2 5]]', `0 ok txn [${steps}]`);
     expect(read(text)).toMatchObject([{ problem: { kind: 'other-operation', line: 2 } }]);

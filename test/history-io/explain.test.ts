@@ -39,7 +39,7 @@ describe('the explanation of a violation', () => {
   });
 
   it.each(all)(
-    'is translated into language %s sentence by sentence, using that language’s script',
+    'the explanation is translated into language %s sentence by sentence, using that language’s script',
     (language, own) => {
       const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
       expect(first).toContain('read → 0');
@@ -102,7 +102,7 @@ describe('the explanation of a violation without a cycle', () => {
     ).toContain('A saw what B would have written, but B was refused.');
   });
 
-  it('for a read of a value that nobody wrote, says that nothing explains it, and suggests a valid value', () => {
+  it('if a read returns a value that nobody wrote, the explanation says that nothing accounts for it and suggests a valid value', () => {
     expect(explanationOf(...didRead(1, 7))).toContain(
       'Nothing that was done before A ended explains its answer. A could rightly have answered 0.',
     );
@@ -142,7 +142,7 @@ describe('the causal consistency check', () => {
       null,
       [reads(1, 0), write(0, 1), write(0, 0), reads(1, 0)],
     ],
-  ])('%s', (_, verdict, firstBad, rows) => {
+  ])('gives the expected verdict for the case “%s”', (_, verdict, firstBad, rows) => {
     expect(causal(...rows)).toMatchObject({ model: 'causal', verdict, firstBad });
   });
 
@@ -157,7 +157,7 @@ describe('the translated messages that explain a history’s violation', () => {
       ? Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`))
       : [`${path}: ${typeof node}`];
 
-  it.each(all)('%s has exactly the keys of English', (_, own) => {
+  it.each(all)('the messages in %s have exactly the same keys as the English ones', (_, own) => {
     expect(leaves(own).toSorted()).toEqual(leaves(words).toSorted());
   });
 

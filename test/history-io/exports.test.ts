@@ -63,7 +63,7 @@ const inAllForms = (verdict: string, unchecked: number) =>
 const live = new Set<string>();
 
 test.each(CASES)(
-  '%s: checking the exported history gives the same result as the check during the run @prove',
+  'in the case “%s”, checking the exported history gives the same result as the check during the run @prove',
   (_, run, { fibres }) => {
     const faults = fc.record({
       seed: fc.nat(1_000_000),
@@ -94,7 +94,7 @@ test('the export test cases cover every scenario, valid and violating runs, and 
   expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });
 
-test('exported sequential UPI payments are not reported as lost updates', () => {
+test('when UPI payments are made one after another, checking their exported history reports no lost update', () => {
   const fields = { to: 'bank-mumbai:meera', amount: 40 };
   const change = { kind: 'act', name: 'pay-to', fields } as const;
   const act = { kind: 'change', key: 'bank-bengaluru:divya', change } as const;
@@ -110,7 +110,7 @@ test('exported sequential UPI payments are not reported as lost updates', () => 
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('a read of a payment order that the bank itself updated is not reported as a read of a never-written value @prove', () => {
+test('when the bank itself updates a payment order, reading that order is not reported as reading a value that nobody wrote @prove', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

@@ -129,7 +129,7 @@ const OPERATIONS: Readonly<Record<RecordedModel, readonly OperationSpec[]>> = {
   merging: [read0, ['update', scalar, scalar]],
 };
 
-/** Initial values by model. The other models take any scalar. */
+/** Generators of the initial value for each data model. Models that are not listed accept any scalar. */
 const FIRST: Partial<Record<RecordedModel, fc.Arbitrary<unknown>>> = {
   'kv-append': fc.string(),
   queue: fc.array(scalar),

@@ -86,7 +86,7 @@ describe('inference of a key’s initial value from a history', () => {
   const writes = (key: string, value: number): string[] =>
     ['invoke', 'ok'].map((type) => `8 ${type} write ["${key}" ${value}]`);
 
-  test('does not infer an initial value that was already written to another key', () => {
+  test('a value that was already written to another key is not inferred as this key’s initial value', () => {
     expect(verdictOf(...writes('tea', 9), ...reads('rice', '9'))).toBe('violated');
     const cas = ['invoke', 'ok'].map((type) => `7 ${type} cas ["rice" [9 1]]`);
     expect(verdictOf(...writes('tea', 9), ...cas)).toBe('violated');
@@ -95,7 +95,7 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictOf(...table)).toBe('violated');
   });
 
-  test('accepts that all keys start with the same value, even if that value is later also written to one of them', () => {
+  test('all keys may start with the same value, even if that value is later also written to one of them', () => {
     expect(verdictOf(...reads('tea', '0'), ...writes('tea', 0), ...reads('rice', '0'))).toBe('ok');
   });
 
@@ -106,7 +106,7 @@ describe('inference of a key’s initial value from a history', () => {
   const asTable = (...steps: string[]): string[] =>
     steps.flatMap((step) => [`0 invoke txn [${step}]`, `0 ok txn [${step}]`]);
 
-  test('is unaffected by a later write of the same value to another key', () => {
+  test('the inferred value is unaffected by a later write of the same value to another key', () => {
     expect(verdictAndWarnings([...reads('rice', '6'), ...writes('tea', 6)])).toEqual(['ok']);
     expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
   });
@@ -126,7 +126,7 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictAndWarnings(table)).toEqual(['ok', 'initial-of-other-key']);
   });
 
-  test('ignores a read of nil, with a warning, if the data model treats nil as no answer', () => {
+  test('if the data model treats nil as no answer, a read of nil is ignored with a warning', () => {
     const [nil, two] = [reads('tea', 'nil'), reads('tea', '2')];
     expect(verdictAndWarnings([...two, ...nil])).toEqual(['ok', 'nil-reads']);
     expect(verdictAndWarnings([...nil, ...two], { model: 'cas-jepsen' })).toEqual([
@@ -144,7 +144,7 @@ describe('inference of a key’s initial value from a history', () => {
       ['7 invoke read ["tea" nil]', `7 fail read ["tea" nil], :error ${error}`],
     ]),
   ] as [string, string[]][])(
-    'does not apply to a key that was first reported as absent (reported by: %s)',
+    'no initial value is inferred for a key that was first reported as absent (by %s)',
     (_, absent) => {
       expect(verdictOf(...reads('tea', '4'))).toBe('ok');
       expect(verdictOf(...absent, ...reads('tea', '4'))).toBe('violated');

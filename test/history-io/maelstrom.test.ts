@@ -16,7 +16,7 @@ const reads = (process: number, value: string | number): string[] => done(proces
 const final = (process: number, value: string | number): string[] =>
   reads(process, `${value}, :final? true`);
 
-test('a Maelstrom history’s [key value] pairs are detected from a compare-and-set or a transaction, even with no reads', () => {
+test('when a Maelstrom history has no reads, its [key value] pairs are detected from a compare-and-set or a transaction', () => {
   const keyed = (key: number) =>
     edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
   expect(judged(keyed(8)).judgement.verdict).toBe('ok');
@@ -33,7 +33,7 @@ test.each([
   ],
   ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
 ])(
-  'an anomaly that Jepsen’s model ignores keeps the verdict ok but raises the warning %s',
+  'if Jepsen’s model ignores an anomaly, the verdict stays `ok` but the checker raises the warning %s',
   (kind, events) => {
     const text = edn(
       ...done(0, 'write', '[8 1]'),
@@ -161,7 +161,7 @@ test.each([
   ['a set', [add(4), add(5), reads(1, '[5]'), reads(2, '[4 5]')]],
   ['a counter', [add(4), add(5), reads(1, 5), reads(2, 9)]],
   ['a counter with an unanswered addition', [add(4), add(5, 'info'), reads(1, 9), reads(2, 4)]],
-])('%s whose last reads differ is not reported as converging', (_, events) => {
+])('when the final reads of %s differ, the history is not reported as converging', (_, events) => {
   const { judgement, converges } = judged(edn(...events.flat()));
   expect([judgement.verdict, converges]).toEqual(['violated', null]);
 });
@@ -173,7 +173,7 @@ test.each([
   ],
   ['absent-after-write', [...done(9, 'write', '[8 1]', 'info'), ...done(2, 'cas', '[8 [1 2]]')]],
 ])(
-  'gives the warning %s if a key is read as missing after another operation has seen that it exists',
+  'the warning `%s` is given if a key is read as missing after another operation has seen that it exists',
   (kind, events) => {
     const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
     const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);

@@ -137,8 +137,7 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // Formats whose name ends in `Input` put the status field in a Porcupine operation's input, which the importer does
-    // not read. They are therefore expected to give only a warning.
+    // Formats named `…Input` put the status in the operation's input, which the importer ignores, so they only warn.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

@@ -42,7 +42,7 @@ describe('reading histories in Jepsen’s EDN format', () => {
     expect(history).toEqual({ id: 'file', model: 'cas-jepsen', init: null, events: EVENTS });
   });
 
-  test('[key value] pairs are split into key and value, and a reply may carry an error instead of such a pair', () => {
+  test('a [key value] pair is split into key and value, and a reply may carry an error instead of the pair', () => {
     const text = `
       {:process 0, :type :invoke, :f :read, :value [7 nil]}
       {:process 1, :type :invoke, :f :cas, :value ["x" [1 2]]}
@@ -58,7 +58,7 @@ describe('reading histories in Jepsen’s EDN format', () => {
     );
   });
 
-  test('a CAS pair on a single register is not mistaken for a key and value', () => {
+  test('the [old new] pair of a compare-and-set on a single register is not mistaken for a key and a value', () => {
     const text = '[0 :invoke :cas [1 2]] [0 :ok :cas [1 2]]';
     expect(readOne(text).events[0]).toEqual(events([0, 'invoke', 'cas', [1, 2]])[0]);
   });
@@ -94,7 +94,7 @@ describe('reading histories in Jepsen’s EDN format', () => {
 });
 
 describe('reading a history in Jepsen’s text log format', () => {
-  test('in Porcupine’s format gets the `cas-strict` model, in which a failed compare-and-set implies a mismatch', () => {
+  test('a log in Porcupine’s format is given the `cas-strict` model, in which a failed compare-and-set implies a mismatch', () => {
     const text = `INFO  jepsen.util - 0\t:invoke\t:read\tnil
 INFO  jepsen.util - 1\t:invoke\t:cas\t[1 0]
 INFO  jepsen.util - :nemesis\t:info\t:start\t"Cut off {:n1 #{:n2}}"
@@ -173,7 +173,7 @@ describe('inferring the model and initial value from a history’s operations', 
       `${whole('read', null, { a: 5 })},${whole('transfer', { from: 'a', to: 'b', amount: 1 })}`,
     ],
     ['multi-register', { x: 0 }, whole('txn', [['read', 'x', null]], [['read', 'x', 0]])],
-  ])('gives the model %s and the initial value %j', (model, init, rows) => {
+  ])('the reader infers the model %s and the initial value %j', (model, init, rows) => {
     expect(readOne(`[${rows}]`)).toMatchObject({ model, init });
   });
 });

@@ -1,7 +1,4 @@
-/**
- * Tests that recorded histories keep their verdicts when they are exported without their model and initial value, so
- * that the importer has to infer both.
- */
+/** Tests that recorded histories keep their verdicts when the importer has to infer their model and initial value. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RecordedHistory } from '../../src/engine/index.ts';
@@ -36,7 +33,7 @@ test.runIf(isThere).each([
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
 ])(
-  'the histories in %s give the same first violating events after conversion back to their original file format',
+  'when the histories in %s are converted back to their original file format, their first violating events stay the same',
   (name, write) => {
     const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
     const verdicts = lines.map((line) => {

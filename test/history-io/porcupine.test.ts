@@ -51,7 +51,7 @@ describe.each([
     [{ Err: 'ErrMaybe' }, 'ok', 'ok'],
     [{ Ok: false, Error: 'context deadline exceeded' }, 'ok', 'ok'],
   ])(
-    'after a put that returns %j, a read of the old value has the verdict %s and a read of the new value %s',
+    'if a put returns %j, the verdict is %s when a later read sees the old value, and %s when it sees the new one',
     (output, old, fresh) => {
       const reading = (Value: string) =>
         verdictAndWarnings(write(put('a'), put('b', output), get({ Value })));
@@ -95,7 +95,7 @@ describe.each([
     }
   });
 
-  test('a get that finds nothing with an unrecognized error counts as unanswered', () => {
+  test('when a get finds nothing and reports an unrecognized error, it counts as unanswered', () => {
     const lost = get({ Found: false, Err: 'broken pipe' });
     expect(verdictAndWarnings(write(put('a'), get({ Value: 'a' }), lost))).toEqual([
       'ok',
@@ -104,7 +104,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'a get whose output %j is ambiguous makes the verdict "unknown" only if the verdict depends on that get',
+    'when a get has the ambiguous output %j, the verdict is "unknown" only if it depends on that get',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);
@@ -155,7 +155,7 @@ test.each([
   expect(record?.kind === 'broken' && recordProblemText(en, record.problem)).toContain(message);
 });
 
-test('for histories of the versioned key-value store from MIT’s course 6.5840, the checker agrees with a brute-force search @prove', () => {
+test('the checker agrees with a brute-force search on histories of MIT course 6.5840’s versioned key-value store @prove', () => {
   const step = fc.record({
     isPut: fc.boolean(),
     value: fc.constantFrom('a', 'b'),

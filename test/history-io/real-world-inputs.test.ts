@@ -19,11 +19,11 @@ test('each key can have a different inferred initial value', () => {
 
 describe('a history that reads a value whose only write failed', () => {
   const text = edn('0 invoke write 3', '0 fail write 3', '1 invoke read nil', '1 ok read 3');
-  test('is not inferred as the initial value, and the result says which initial value was assumed instead', () => {
+  test('that value is not inferred to be the initial value, and the result says which initial value was assumed instead', () => {
     const { judgement, assumed } = judged(text);
     expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
   });
-  test('is accepted if declared as the initial value', () => {
+  test('the history is accepted if that value is declared as the initial value', () => {
     expect(judged(text, { init: 3 })).toMatchObject({
       judgement: { verdict: 'ok' },
       assumed: null,
@@ -42,7 +42,6 @@ test.each([
   ['a value from nowhere', ['thin-air'], null, ['[:r 1 nil] [:r 2 9]', '[:r 2 nil]']],
   ['two answers in one', ['internal'], 'read-committed', ['[:r 1 nil] [:r 1 6]', '[:w 1 6]']],
 ])('detects %s in register transactions', (_, names, holds, [first, second]) => {
-  // The two transactions are concurrent, so real time imposes no order.
   const text = edn(
     `0 invoke txn [${first}]`,
     `1 invoke txn [${second}]`,
@@ -75,7 +74,7 @@ describe('importing a history from a plain-text log', () => {
   const dated = EVENTS.map(
     (event) => `INFO [2026-01-05 09:00:00,100] jepsen worker - jepsen.util ${event}`,
   );
-  test('from Jepsen is read with Jepsen’s semantics, where a failed CAS says nothing about the value', () => {
+  test('a log from Jepsen is read with Jepsen’s semantics, where a failed CAS says nothing about the value', () => {
     const text = [
       'INFO [2026-01-05 08:59:58,000] main - jepsen.core Running test:',
       ' {:concurrency 3',
@@ -87,11 +86,11 @@ describe('importing a history from a plain-text log', () => {
     ].join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-jepsen', verdict: 'ok' });
   });
-  test('in Porcupine’s format is checked strictly: a failed compare-and-set proves that the value did not match', () => {
+  test('a log in Porcupine’s format is checked strictly: a failed compare-and-set proves that the value did not match', () => {
     const text = EVENTS.map((event) => `INFO  jepsen.util - ${event}`).join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-strict', verdict: 'violated' });
   });
-  test('with a corrupt event is rejected at that line', () => {
+  test('a log with a corrupt event is rejected, and the error gives that event’s line', () => {
     const text = [...dated.slice(0, 1), dated[1]!.replace(':fail', ':fa'), ...dated.slice(2)];
     expect(judgeRecord(read(text.join('\n'))[0]!)).toMatchObject({
       kind: 'broken',
@@ -114,7 +113,7 @@ test.each([
   ['overlaps the first transfer', '0 invoke read nil', '1 invoke transfer'],
   ['comes after it', '1 invoke transfer', '0 invoke read nil'],
 ])(
-  'infers a bank history’s initial balances when the history begins with a transfer and a read that %s',
+  'when a bank history begins with a transfer and a read, its initial balances are inferred if the read %s',
   (_, first, second) => {
     const transfer = '{:from :a, :to :b, :amount 10}';
     const spelled = (event: string): string =>
@@ -164,7 +163,7 @@ describe('the unordered-queue model', () => {
     ['lost', text.replace('["a"]', '[]')],
     ['duplicated', text.replace('["a"]', '["a" "b"]')],
     ['unexpected', text.replace('["a"]', '["a" "c"]')],
-  ])('detects an element that is %s', (kind, broken) => {
+  ])('the checker detects a queue element that is %s', (kind, broken) => {
     const { judgement, breaches } = judged(broken, { model: 'unordered-queue' });
     expect([judgement.verdict, breaches.map((each) => each.kind)]).toEqual(['violated', [kind]]);
   });
@@ -193,7 +192,7 @@ describe('JSON history input', () => {
     ['those of Windows', rows.join('\r\n')],
     ['a remark first', `// the third run\n${rows.join('\n')}`],
     ['a fence of a chat', `\`\`\`json\n${rows.join('\n')}\n\`\`\``],
-  ])('gives the same verdict with %s', (_, text) => {
+  ])('the verdict does not depend on how the file is formatted: %s', (_, text) => {
     expect(judged(text).judgement).toEqual(clean.judgement);
   });
 
@@ -217,7 +216,7 @@ describe('history import edge cases', () => {
       ]),
     );
 
-  test('an element appended twice to a list gives the verdict unknown', () => {
+  test('if the same element is appended to a list twice, the verdict is `unknown`', () => {
     const twice = judged(txn('[:append 1 7]', '[:append 1 7]', '[:r 1 [7]]'));
     expect([twice.judgement.verdict, twice.why]).toEqual(['unknown', 'undecided']);
   });
@@ -238,14 +237,14 @@ describe('history import edge cases', () => {
     expect(judged(text, { init: 0 }).judgement.verdict).toBe('ok');
   });
 
-  test('a stale read after blind writes reports the strongest isolation level that still holds', () => {
+  test('for a stale read after blind writes, the checker reports the strongest isolation level that still holds', () => {
     expect(judged(txn('[:w 1 1]', '[:w 1 2]', '[:r 1 1]')).isolation).toMatchObject({
       anomalies: [{ name: 'G-single-realtime' }],
       holds: 'strong-session-serializable',
     });
   });
 
-  test('in a history of independent keys, two keys’ transactions can use the same list name without conflict', () => {
+  test('when a history is split by independent keys, transactions under different keys can use the same list name', () => {
     const rows = ['A', 'B'].flatMap((key) =>
       [
         ['append', 'x', 1],

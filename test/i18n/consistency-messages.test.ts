@@ -38,7 +38,7 @@ function renderAll(node: unknown, path = ''): [path: string, text: string][] {
 describe.each(all)(
   'the consistency checker’s messages in the language %s',
   (language, messages) => {
-    it('has exactly the keys of the English catalogue', () => {
+    it('the messages have exactly the same keys as the English catalogue', () => {
       const keys = (of: JudgeMessages): string[] => renderAll(of).map(([path]) => path);
       expect(keys(messages).toSorted()).toEqual(keys(all[0]![1]).toSorted());
     });

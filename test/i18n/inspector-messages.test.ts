@@ -118,7 +118,7 @@ function expectSentence(sentence: string): void {
 }
 
 describe.each(contexts)('event-log sentences in language %s', (language, context) => {
-  it.each(ALL)('has a sentence and a log category for the event %s', (kind) => {
+  it.each(ALL)('the event %s has a sentence and a log category', (kind) => {
     for (const why of REASONS[kind] ?? ['']) {
       const line = sample(kind, why);
       expectSentence(sentenceOf(context, line));
@@ -126,7 +126,7 @@ describe.each(contexts)('event-log sentences in language %s', (language, context
     }
   });
 
-  it('renders every log event of real runs in the language’s script', () => {
+  it('every log event of real runs is rendered in the language’s writing system', () => {
     for (const [scenario, mode] of [
       ['mumbai-island-cut', 'cp'],
       ['mumbai-island-cut', 'ap'],
@@ -176,7 +176,7 @@ function linesOf(
 
 describe('the comparison of the simulator’s default settings with those of the real systems that it models', () => {
   it.each(contexts)(
-    'in %s, every setting that differs from the real system’s default has different texts for the two values',
+    'in the language %s, if a default differs from the real system’s, the two values are shown with different texts',
     (_, { inside }) => {
       for (const mode of ['cp', 'ap', 'tunable'] as const) {
         const [beside] = compareDefaults(runOf({ mode }));
@@ -204,9 +204,12 @@ describe('the inspector’s message catalogues in each language', () => {
   const shape = (of: readonly (readonly [string, unknown])[]): string[] =>
     of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
 
-  it.each(all)('%s has exactly the keys and value types of English', (_, messages) => {
-    expect(shape(messages)).toEqual(shape(all[0]?.[1] ?? []));
-  });
+  it.each(all)(
+    'the catalogue for %s has exactly the same keys and value types as the English one',
+    (_, messages) => {
+      expect(shape(messages)).toEqual(shape(all[0]?.[1] ?? []));
+    },
+  );
 
   it('Hindi uses Devanagari with Latin digits; other languages use no Devanagari', () => {
     for (const [id, messages] of all) {

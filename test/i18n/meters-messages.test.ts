@@ -55,7 +55,7 @@ const text = (leaf: unknown): string =>
   typeof leaf === 'function' ? (leaf as (given: typeof ANY) => string)(ANY) : String(leaf);
 
 describe.each(all)('the metrics panel’s messages in the language %s', (language, messages) => {
-  it('has exactly the keys and value types of English', () => {
+  it('the messages have exactly the same keys and value types as the English ones', () => {
     const shape = (of: typeof messages): string[] =>
       of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
     expect(shape(messages)).toEqual(shape(all[0]?.[1] ?? []));

@@ -87,7 +87,7 @@ describe.each(all)(
       }
     });
 
-    it('a sentence about the order of two payments by one client tells them apart by amount or time', () => {
+    it('when a sentence orders two payments by the same client, it tells them apart by amount or time', () => {
       const [a, b] = [
         operationLabel('Asha', { amount: 300 }),
         operationLabel('Asha', { amount: 400 }),

@@ -15,10 +15,7 @@ function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
 }
 
 const MICROS = 4_200_000;
-/**
- * A sample value for every parameter that a translated message can take. Digits stand in for names, so that they pass
- * the test's script check in every language.
- */
+/** A sample value for every message parameter. Names are digits, which pass the writing-system check in any language. */
 const ANY = {
   at: MICROS,
   of: MICROS,

@@ -96,7 +96,7 @@ describe.each(LANGUAGE_CHOICES.map(({ id }) => id))(
       },
     );
 
-    test('in this language, the messages about rupee amounts use the ₹ sign', async () => {
+    test('the messages about rupee amounts use the ₹ sign', async () => {
       const texts = (await messagesFor(language, 'rupees')).map(([, text]) => text);
       expect(texts.filter((text) => text.includes('₹')).length).toBeGreaterThan(50);
     });

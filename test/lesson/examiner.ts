@@ -2,7 +2,10 @@
 import type { OpenExaminer } from '../../src/worker/batch/client.ts';
 import { examiner } from '../../src/worker/batch/examine.ts';
 
-/** `withSeeds` also rechecks the answers to prediction questions under other seeds, which is twenty times the work. */
+/**
+ * Creates a fake lesson worker. With `withSeeds`, it also rechecks the answers to prediction questions under other
+ * seeds, which is twenty times the work.
+ */
 export function examinerHere(withSeeds = false) {
   const waiting: (() => void)[] = [];
   const open: OpenExaminer = (hear) => {

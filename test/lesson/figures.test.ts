@@ -36,7 +36,7 @@ const grid = (lesson: Lesson, step: number) =>
   );
 
 describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
-  test('after the partition, every replica shows the sum of the like counts that the cities showed during it', () => {
+  test('after the partition heals, every replica shows the sum of the “likes” that the cities showed during it', () => {
     const likes = withSeed(lessonOf('likes'), seed);
     const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
     const reader = new LessonEvaluator();
@@ -76,7 +76,7 @@ test('a lesson figure does not draw a read repair as a write by the reading clie
   ]);
 });
 
-test('the figure shows a payment as acknowledged only if it reaches the replicas it needs', () => {
+test('a lesson’s diagram shows a payment as acknowledged only if the payment reaches enough replicas', () => {
   expect(grid(lessonOf('refuse'), 3)).toEqual(['asha reached 3: 4 ok', 'ravi reached 3: 1 failed']);
   expect(grid(lessonOf('quorum'), 3)).toEqual([
     'asha reached 5: 2 failed',
@@ -84,7 +84,7 @@ test('the figure shows a payment as acknowledged only if it reaches the replicas
   ]);
 });
 
-test('the figure marks a write as lost only after the partition heals', () => {
+test('a lesson’s diagram marks a write as lost only after the partition heals', () => {
   const always = lessonOf('always');
   expect(boxes(always, 2).join()).not.toMatch(/lost|kept/);
   expect(boxes(always, 3)).toEqual([
@@ -104,7 +104,7 @@ test('the lesson’s diagram marks a train departure board as stale only once it
   ]);
 });
 
-test('a lesson diagram that compares two runs shows, for each run, the chain from the paying client to the reader or the leader', () => {
+test('a diagram that compares two runs shows one chain per run, from the paying client to the reader or the leader', () => {
   expect(boxes(lessonOf('beat'), 3)).toEqual([
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',
@@ -126,7 +126,7 @@ describe('figures in a lesson file', () => {
     words: { en: { title: 'Title' } },
   });
 
-  test.each(FIGURES)('%s can be drawn for a run with no operations', (kind) => {
+  test.each(FIGURES)('a figure of kind %s can be drawn for a run with no operations', (kind) => {
     const lesson = written({ figure: { kind, say: 'title' } });
     expect(parseLesson(lesson).ok).toBe(true);
     const { drawing } = markStep(lesson.steps[0]!, scenesOf(lesson)[0]!);
@@ -141,7 +141,7 @@ describe('figures in a lesson file', () => {
       'steps.0.figure',
       { figure: { kind: 'sum', say: 'title' }, exercise: { goal: [['paid', 'is', 1]] } },
     ],
-  ])('an invalid figure is rejected at %s', (path, step) => {
+  ])('an invalid figure is rejected with an error at the path %s', (path, step) => {
     expect(parseLesson(written(step as LessonStep))).toMatchObject({
       ok: false,
       problem: { path },
@@ -150,7 +150,7 @@ describe('figures in a lesson file', () => {
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'lessons 1 to 8 mention every key technical term in %s',
+  'in the language %s, lessons 1 to 8 mention every key technical term',
   async (language) => {
     const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
     // The lesson text that every learner sees, whichever options they choose.

@@ -19,7 +19,7 @@ const example = lessonOf(EXAMPLE);
 const rightIn = (lesson: Lesson) => [...walkLesson(lesson)][2]!.right;
 
 describe('the lesson documentation', () => {
-  test('has an example lesson in which every step’s `holds` condition is true when it is played', () => {
+  test('has an example lesson whose steps all meet their `holds` conditions when it is played', () => {
     expect([...walkLesson(example)].map(({ holds }) => holds)).not.toContain(false);
     expect(rightIn(example)).toEqual([1]);
   });
@@ -32,14 +32,14 @@ describe('the lesson documentation', () => {
 });
 
 describe('the correct answer to a prediction question is computed from the run', () => {
-  test('it changes when the partition starts earlier', () => {
+  test('the correct answer changes when the partition starts earlier', () => {
     const earlier = lessonOf(EXAMPLE.replace('"40 ms"', '"15 ms"'));
     expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
     const seeds = Array.from({ length: process.env['PROVE'] ? 20 : 2 }, (_, i) => i + 1);
     expect(seeds.map((seed) => rightIn(withSeed(earlier, seed)))).toEqual(seeds.map(() => [0]));
   });
 
-  test('it changes when the client Ravi is placed on the southern side of the partition', () => {
+  test('the correct answer changes when the client Ravi is placed on the southern side of the partition', () => {
     const settings = ['host', 'site'].map((field) => ({
       path: `clients.ravi.${field}`,
       value: 'worli',
@@ -47,7 +47,7 @@ describe('the correct answer to a prediction question is computed from the run',
     expect(rightIn({ ...example, run: { ...example.run, settings } })).toEqual([2]);
   });
 
-  test('none of the question’s options is correct if a higher starting balance changes the run’s outcome', () => {
+  test('when a higher starting balance changes the run’s outcome, none of the question’s options is correct', () => {
     const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
     const marks = [...walkLesson({ ...example, run: { ...example.run, settings } })];
     expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.sees': 800 } });
@@ -120,7 +120,7 @@ describe('lesson validation', () => {
 });
 
 describe('lesson links', () => {
-  test('carry a custom lesson and its step, and are short enough for a QR code', () => {
+  test('a link carries a custom lesson and its step, and is short enough for a QR code', () => {
     const fragment = fragmentOf({ lesson: example, step: 2 });
     expect(decodeLink(fragment)).toMatchObject({
       value: { lesson: { of: example, step: 2, talk: 0 } },
@@ -128,7 +128,7 @@ describe('lesson links', () => {
     expect(fragment.length).toBeLessThan(1500);
   });
 
-  test('are rejected when the step index is invalid', () => {
+  test('rejects a lesson link whose step index is invalid', () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
@@ -186,13 +186,13 @@ describe('the metrics that a lesson reads from its run', () => {
       [0, 400, 0, 0],
     ],
   ])(
-    'report each client’s acknowledged and debited rupees when Asha’s payment has an unknown outcome and %s',
+    'give each client’s acknowledged and debited amounts when Asha’s payment has an unknown outcome and %s',
     (_, interventions, books) => {
       expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
     },
   );
 
-  test('report an acknowledged payment that was overwritten as lost', () => {
+  test('an acknowledged payment is reported as lost if it was overwritten', () => {
     const interventions = [cut(500), hers, pay(ms(1500), 'ravi', 300), heal(2000)];
     const names = [
       ...BOOKS,
@@ -208,7 +208,7 @@ describe('the metrics that a lesson reads from its run', () => {
     ]);
   });
 
-  test('are the same whether a run is simulated afresh or continued', () => {
+  test('a lesson’s metrics are the same whether its run is simulated from the start or continued from an earlier one', () => {
     const reader = new LessonEvaluator();
     const first = runOf({ mode: 'cp', interventions: [hers] });
     const changed = { ...first, interventions: [hers, cut(1035)] };
@@ -253,7 +253,7 @@ describe('a learner’s attempt at a lesson exercise', () => {
       'not-free',
     ],
   ])(
-    'is accepted, or rejected with the reason, according to the exercise’s rules: %s',
+    'the exercise’s rules either accept the attempt or give a reason for rejecting it: %s',
     (_, change, foul) => {
       expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
     },

@@ -97,34 +97,37 @@ describe.each(LESSONS)('the $id lesson', (lesson) => {
 });
 
 describe('the exercises of the built-in lessons', () => {
-  test('each has a recorded solution, unless it is deliberately unsolvable', () => {
+  test('every exercise has a recorded solution, unless it is deliberately unsolvable', () => {
     const all = LESSONS.flatMap(({ id, steps }) =>
       steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),
     );
     expect(all.filter((name) => !UNSOLVABLE.includes(name))).toEqual(Object.keys(solutions));
   });
 
-  test.each(Object.entries(solutions))('%s is solved by its recorded link', (name, fragment) => {
-    const link = decodeLink(fragment);
-    if (!link.ok) throw new Error(link.problem.kind);
-    const { run, playhead, lesson: place } = link.value;
-    const lesson = builtInLesson(place!.of as string)!;
-    const { say, exercise } = lesson.steps[place!.step]!;
-    const scene = scenesOf(lesson)[place!.step]!;
-    expect(`${lesson.id} ${say}`).toBe(name);
-    const readings = new LessonEvaluator().read(
-      readingsIn(exercise!.goal),
-      { ...scene, run, until: playhead },
-      null,
-    );
-    expect({ readings, isMet: allMet(exercise!.goal, readings) }).toEqual({
-      readings,
-      isMet: true,
-    });
-    expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
-  });
+  test.each(Object.entries(solutions))(
+    'the exercise %s is solved by the solution link recorded for it',
+    (name, fragment) => {
+      const link = decodeLink(fragment);
+      if (!link.ok) throw new Error(link.problem.kind);
+      const { run, playhead, lesson: place } = link.value;
+      const lesson = builtInLesson(place!.of as string)!;
+      const { say, exercise } = lesson.steps[place!.step]!;
+      const scene = scenesOf(lesson)[place!.step]!;
+      expect(`${lesson.id} ${say}`).toBe(name);
+      const readings = new LessonEvaluator().read(
+        readingsIn(exercise!.goal),
+        { ...scene, run, until: playhead },
+        null,
+      );
+      expect({ readings, isMet: allMet(exercise!.goal, readings) }).toEqual({
+        readings,
+        isMet: true,
+      });
+      expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
+    },
+  );
 
-  test('every combination of W and R that keeps the partitioned southern side available causes violations', () => {
+  test('every choice of W and R that keeps the southern side of the partition available also causes violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
     const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
@@ -135,7 +138,7 @@ describe('the exercises of the built-in lessons', () => {
   });
 });
 
-describe('the "beat the theorem" lesson', () => {
+describe('the lesson that challenges the learner to beat the CAP theorem', () => {
   const beat = builtInLesson('beat')!;
 
   test('names the guarantee that each possible pair of replies would break', () => {
@@ -155,7 +158,7 @@ describe('the "beat the theorem" lesson', () => {
     ]);
   });
 
-  test('without the partition, exactly one of the offered answers breaks no guarantee: the one that waits', () => {
+  test('when the partition is removed, the only quiz option that breaks no guarantee is to wait', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
@@ -167,7 +170,7 @@ describe('the "beat the theorem" lesson', () => {
 });
 
 test.each(TALKS)(
-  'the parts of the %i-minute classroom talk add up to that length, and every lesson step that it uses exists',
+  'the parts of the %i-minute classroom talk add up to that length, and all of the talk’s lesson steps exist',
   (talk) => {
     expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
     expect(stopsOf(talk).filter(({ lesson, step }) => !lesson.steps[step])).toEqual([]);

@@ -119,7 +119,7 @@ const inOneField: fc.Arbitrary<Damaged> = fc
 const related = (a: string, b: string): boolean =>
   `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
-test(`of ${FILES.toLocaleString('en')} corrupted files, each one that is rejected names its bad field`, () => {
+test(`among ${FILES.toLocaleString('en')} corrupted files, the error for each rejected file names the bad field`, () => {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
   harness.until(({ slice }) => slice.time > 0);
@@ -165,7 +165,7 @@ test(`of ${FILES.toLocaleString('en')} corrupted files, each one that is rejecte
 });
 
 describe('the list of all problems in a draft scenario', () => {
-  test('is empty exactly when the scenario parses, and otherwise includes the parser’s problem', () => {
+  test('the list is empty exactly when the scenario parses, and otherwise includes the problem that the parser reports', () => {
     fc.assert(
       fc.property(inOneField, ({ text }) => {
         const data: unknown = JSON.parse(text);
@@ -178,7 +178,7 @@ describe('the list of all problems in a draft scenario', () => {
     );
   });
 
-  test('includes every invalid field, and the first dangling reference of each kind', () => {
+  test('the list includes every invalid field, and the first dangling reference of each kind', () => {
     const fibre = { ...RICH.fibres[0]!, loss: 2, latency: { kind: 'constant', micros: 0 } };
     const shape = { ...RICH, duration: -1, fibres: [fibre, ...RICH.fibres.slice(1)] };
     expect(scenarioProblems(shape).map(({ path }) => path)).toEqual([
@@ -297,7 +297,7 @@ const ABSURD: readonly (readonly [what: string, file: object, kind: string, fiel
 ];
 
 describe('damaged files with absurd values', () => {
-  test.each(ABSURD)('are rejected with the field’s path: %s', (_, file, kind, field) => {
+  test.each(ABSURD)('a file with an absurd value is rejected, and the error gives the field’s path: %s', (_, file, kind, field) => {
     expect(openText(JSON.stringify(file))).toMatchObject({
       ok: false,
       notice: { key: 'file', parameters: { kind, field } },

@@ -19,10 +19,7 @@ import { openAppHarness } from '../worker/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/**
- * A share link made by engine revision 4. It opens the scenario `merging` and configures the seats with `last-writer`,
- * a value that is no longer valid there.
- */
+/** A link from engine revision 4 that sets the `merging` scenario's seats to `last-writer`, which is now invalid. */
 const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
 
 const STOCK = 'services.main.keys.stock';
@@ -88,7 +85,7 @@ test('the compared runs in an old link are migrated too', () => {
 test.each([
   ['link', 'openLink', RELEASED],
   ['run file', 'openFile', JSON.stringify(old({ scenario: SHARES }))],
-] as const)('the page shows a migration notice for an old %s', (_, open, text) => {
+] as const)('the page shows a migration notice when it opens an old %s', (_, open, text) => {
   const harness = openAppHarness({});
   harness.app.actions.skipOpening();
   harness.frame();

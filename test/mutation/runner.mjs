@@ -58,8 +58,7 @@ export default class MutationRunner extends TestRunner {
     const found = [];
     for (on of mutants) if (!(await this.passes(test))) found.push(on);
     on = NaN;
-    // Rerun the test with no mutant enabled: an earlier mutant may have corrupted module state and caused false
-    // kills.
+    // Rerun with no mutant enabled: an earlier mutant may have corrupted module state and caused false kills.
     this.isSpoilt = !(await this.passes(test));
     askedMax = Infinity;
     if (this.isSpoilt) return;

@@ -65,7 +65,7 @@ const crowded = (mode: 'cp' | 'ap', interventions: Run['interventions']): Incide
   );
 
 test.each(['cp', 'ap'] as const)(
-  'under %s, the replication lag alert lasts from 5 s after a partition until it heals',
+  'in %s mode, the replication lag alert is raised 5 s after a partition starts and cleared after it heals',
   (mode) => {
     const incident = crowded(mode, [
       { kind: 'cut', at: 2 * SECOND, fibres: ISLAND },
@@ -78,7 +78,7 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('suspecting a leader that is only slow is reported as a false alarm', () => {
+test('when replicas suspect a leader that is only slow, the suspicion is reported as a false alarm', () => {
   const links = ['coast-road', 'western-line', 'sion-panvel-bridge', 'airoli', ...ISLAND];
   const { kpis, suspicions } = crowded(
     'cp',
@@ -105,7 +105,7 @@ test('a leader that crashes and restarts at once causes no false alarm', () => {
   expect(alerts).toMatchObject([{ name: 'suspicion', isTrue: true }]);
 });
 
-test('a follower that becomes leader through a delayed takeover is not reported as suspecting the healthy old leader', () => {
+test('if a follower becomes leader by a delayed takeover, the incident report does not say that it suspected the old leader', () => {
   const before = simulated(runOf({ mode: 'cp' }), 2 * SECOND);
   const follower = before.replicas.find(({ slot }) => before.facts(slot)!.role === 'follower')!;
   const host = before.scenario.hosts[follower.host]!.id;

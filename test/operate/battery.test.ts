@@ -34,7 +34,7 @@ const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
 describe('the standard suite of fault tests (the battery)', SLOW, () => {
-  test('finds that CP keeps its guarantees but misses the SLA under the standard fault tests @prove', () => {
+  test('finds that CP mode keeps its consistency guarantees but misses the SLA @prove', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
     expect(answers).toMatchObject({
@@ -53,7 +53,7 @@ describe('the standard suite of fault tests (the battery)', SLOW, () => {
     }
   });
 
-  test('finds that AP with a periodic commit log meets the SLA but loses writes in conflicts and restarts @prove', () => {
+  test('reports that AP with a periodic commit log meets the SLA, but loses writes through conflicts and restarts @prove', () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));
@@ -78,7 +78,7 @@ describe('the standard suite of fault tests (the battery)', SLOW, () => {
     }
   });
 
-  test('a failure test in which no request is answered gets the verdict `untested`, and fails the availability check', () => {
+  test('when no request is answered during a fault test, it gets the verdict `untested` and fails the availability check', () => {
     const plan = planBattery(runOf({}));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const crashes = simulated(isolation.run, 0).scenario.hosts.map(({ id: host }) => ({
@@ -130,7 +130,7 @@ describe('the standard suite of fault tests (the battery)', SLOW, () => {
 
   const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
   test.each(names)(
-    'in %s, the failure tests explain every failed or inconsistent request and find no violated guarantee @prove',
+    'in %s, the tests find a cause for every failed or inconsistent request, and no guarantee is violated @prove',
     (scenario) => {
       const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
       expect(all).toHaveLength(plan.cases.length);

@@ -64,8 +64,7 @@ describe(
         expect(found!.faults.map(({ kind }) => kind)).toEqual(
           Array(fewestLinks(simulation.scenario)).fill('cut'),
         );
-        // Replay the run that the search found, up to `found.moment`. It must already show an outage of the required
-        // length, caused only by the link cuts.
+        // Replayed up to `found.moment`, the run must show a long enough outage, caused only by the link cuts.
         const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
           run: found!.run,
           until: found!.moment,
@@ -99,7 +98,7 @@ describe(
       expect(lines).toEqual([expect.stringContaining('no requests')]);
     });
 
-    test('the fault search finds a partition under which a Raft with an injected bug breaks CP’s guarantees', () => {
+    test('when Raft has an injected bug, the search finds a partition that breaks CP’s guarantees', () => {
       const settings = [
         { path: 'services.main.raft.bug', value: 'majority-of-reachable' },
         { path: 'services.main.raft.checkQuorum', value: false },
@@ -109,7 +108,7 @@ describe(
       expect(replayed(found).measures().verdict).toBe('violated');
     });
 
-    test('the search for a failure finds a lost write without adding any fault or request if background traffic already causes one @prove', () => {
+    test('when background traffic already loses a write, the search finds that loss without adding faults or requests @prove', () => {
       const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
       expect(found).toMatchObject({ faults: [], requests: 0 });
       expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);

@@ -147,17 +147,20 @@ describe('the incident report identifies the cause when a run has a single fault
       'settings',
       'mode-switch',
     ],
-  ])('%s is attributed to the expected cause category and no other', (_, run, kind, reason) => {
-    const { classes, wrong, causes } = incidentOf(run);
-    expect(causes.map((cause) => cause.reason)).toContain(reason);
-    expect(Object.entries(classes).filter(([, count]) => count > 0)).toEqual([[kind, wrong]]);
-  });
+  ])(
+    'the fault “%s” is attributed to the expected cause category and no other',
+    (_, run, kind, reason) => {
+      const { classes, wrong, causes } = incidentOf(run);
+      expect(causes.map((cause) => cause.reason)).toContain(reason);
+      expect(Object.entries(classes).filter(([, count]) => count > 0)).toEqual([[kind, wrong]]);
+    },
+  );
 
   test.each([
     ['majority-of-reachable', 'linearizable'],
     ['quorum-of-reachable', 'quorum-reads-are-fresh'],
   ])(
-    'the injected bug %s is classified as a bug, and violates the guarantee %s',
+    'with the injected bug %s, the report blames a bug and lists the guarantee %s as violated',
     (name, guarantee) => {
       const { profile } = BUGS.find((bug) => bug.name === name)!;
       let found = null;
@@ -168,7 +171,7 @@ describe('the incident report identifies the cause when a run has a single fault
     },
   );
 
-  test('payments that fail because their bank is cut off are attributed to choosing consistency over availability @prove', () => {
+  test('when payments fail because their bank is cut off, the cause given is choosing consistency over availability @prove', () => {
     const run = runOf({ scenario: 'upi-evening' });
     const { causes } = incidentOf(run, 110 * SECOND);
     expect(causes).toMatchObject([{ class: 'chosen-consistency', reason: 'service-unreachable' }]);
@@ -181,7 +184,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
     const run = planted(mode, [cut(ISLAND), { kind: 'heal', at: 7 * SECOND, fibres: ISLAND }]);
     const incident = incidentOf(run);
 
-    test('the incident report’s counts by cause add up to the number of failed or inconsistent requests', () => {
+    test('has counts by cause that add up to the number of failed or inconsistent requests', () => {
       const simulation = simulated(run, UNTIL);
       const { violations, lostWrites, marks } = simulation.measures();
       const wrong = new Set([
@@ -201,7 +204,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
       expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
     });
 
-    test('is detected within a second: replicas suspect their unreachable peers, and stop doing so after it heals', () => {
+    test('replicas suspect their unreachable peers within a second, and stop suspecting them after the partition heals', () => {
       const { suspicions, events, kpis } = incident;
       expect(suspicions.length).toBeGreaterThan(0);
       for (const { faultSince, since, until } of suspicions) {
@@ -217,7 +220,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('link cuts made a microsecond apart, as when the user cuts while paused, all get the same detection time', () => {
+test('when links are cut a microsecond apart, as happens while playback is paused, all the cuts get the same detection time', () => {
   const cuts = [...ISLAND, 'airoli'].map((fibre, i) => ({ ...cut([fibre]), at: at + i }));
   const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
   const { noticedAt } = events[ISLAND.length - 1]!;
@@ -282,7 +285,7 @@ describe('advice on which settings would have lessened an incident', () => {
     expect(advice).toMatchObject([{ id: 'cp', helps: 'inconsistent', inconsistent: 0 }]);
   });
 
-  test('is empty if no alternative setting helps, as when the client’s own replica is down', () => {
+  test('no advice is given if no alternative setting helps, as when the client’s own replica is down', () => {
     const { others, advice } = advised(
       planted('cp', [{ kind: 'crash', at, host: HOST }, check(5 * SECOND, CLIENT)], {}),
     );

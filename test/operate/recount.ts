@@ -165,10 +165,7 @@ function snapshotOf(simulation: Simulation, era: number) {
   };
 }
 
-/**
- * Returns the largest replication lag of any replica, as of the last snapshot in `past`. The snapshots were taken 1 s
- * apart.
- */
+/** Returns the largest replication lag at the last snapshot in `past`. The snapshots are 1 s apart. */
 function lagAt(past: readonly ReturnType<typeof snapshotOf>[]): number {
   const now = past.at(-1)!;
   const oldest = past.findIndex((then, second) => {

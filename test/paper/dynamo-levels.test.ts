@@ -1,7 +1,4 @@
-/**
- * Checks the consistency levels against a naive counting oracle, for any number of datacentres. The definitions
- * are from Apache Cassandra's documentation ("Tunable consistency").
- */
+/** Checks Cassandra's documented consistency levels ("Tunable consistency") against a naive counting oracle. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dynamoConfig } from '../../src/engine/protocol/dynamo/config.ts';
@@ -68,7 +65,7 @@ test('every level is satisfied exactly when Cassandra’s definition says so, fo
   });
 });
 
-test('a read asks a minimal set of replicas that satisfies its level', () => {
+test('a read contacts only as many replicas as its consistency level needs', () => {
   forAll(1000, placed, anyLevel, ([regions, live], level) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
@@ -83,7 +80,7 @@ test('a read asks a minimal set of replicas that satisfies its level', () => {
   });
 });
 
-test('QUORUM is floor(RF/2)+1 over all datacentres, LOCAL_QUORUM over the local one', () => {
+test('QUORUM needs floor(RF/2)+1 of the replicas in all datacentres, and LOCAL_QUORUM of those in the local one', () => {
   const regionOf = (replica: number): string => (replica < 3 ? 'mumbai' : 'delhi');
   const owners = [0, 1, 2, 3, 4, 5];
   const need = (level: ConsistencyLevel): number =>
@@ -112,7 +109,7 @@ test.each([
   ['EACH_QUORUM', 'failed'],
   ['ALL', 'failed'],
 ] as const)(
-  'with three replicas in each of two cities and a partition between them, a request at %s ends as %s',
+  'when two cities with three replicas each are partitioned, a request at consistency level %s has the outcome `%s`',
   (level, outcome) => {
     const regions = ['mumbai', 'mumbai', 'mumbai', 'delhi', 'delhi', 'delhi'];
     const nodes = new Cluster(6, { read: level, write: level, regions });
@@ -130,7 +127,7 @@ test('with six replicas split 3 + 3, a QUORUM write’s reply says that it reach
   expect(nodes.replies.get(id)?.gathered).toEqual({ have: 3, of: 6, need: 4 });
 });
 
-test("the local datacentre is the coordinator's: LOCAL_QUORUM works on both sides of a cut", () => {
+test('LOCAL_QUORUM counts only the coordinator’s datacentre, so it works on both sides of a cut', () => {
   const nodes = new Cluster(6, {
     read: 'LOCAL_QUORUM',
     write: 'LOCAL_QUORUM',

@@ -9,7 +9,10 @@ import { Cluster, groups, MS, pay, read, SECOND, write } from '../trace/dynamo/c
 import type { Given } from '../trace/dynamo/cluster.ts';
 import { chosenValueSurvives, onlyOneRivalPays, serial } from './paxos-steps.ts';
 
-/** One check per bug. Each returns true if the property that the bug breaks still holds. */
+/**
+ * One check per injectable bug. Each tests the property that its bug would break, and returns true if that property
+ * holds.
+ */
 const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   'hints-count-towards-quorum': (given) => minorityRefuses(given),
   'quorum-of-reachable': (given) => minorityRefuses(given),
@@ -20,8 +23,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const id = nodes.invoke(0, write(500));
     nodes.sync(0);
     nodes.deliverAll();
-    // Crash replicas 1 and 2 before they have synced the write to disk. A correct protocol has not acknowledged the
-    // write yet; if it was acknowledged, it must survive the crash.
+    // Crash replicas 1 and 2 before they sync the write to disk. If it was already acknowledged, it must survive.
     for (const replica of [1, 2]) {
       nodes.crash(replica);
       nodes.restart(replica);
@@ -54,8 +56,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
   'read-repair-writes-new-stamp': (given) => {
     const nodes = new Cluster(3, { ...given, hintedHandoff: false, antiEntropyInterval: 0 });
-    // Replica 2 misses the first write, so its read triggers a read repair. That repair must not overwrite a newer
-    // write that is in flight at the same time.
+    // Replica 2 misses the first write. The read repair that follows must not overwrite a newer, concurrent write.
     nodes.invoke(0, write(500));
     nodes.drop(0, 2);
     nodes.deliverAll();
@@ -82,8 +83,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // This write sets the balance to 400 before the pending payment of 100 has read it. The payment must then be
-    // applied on top, leaving 300.
+    // Set the balance to 400 before the pending payment of 100 reads it. The payment must then leave 300.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -171,8 +171,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));
-    // Replica 2 misses the write but keeps receiving heartbeats. A read there must either return the new value or
-    // report an age of at least one second.
+    // Replica 2 misses the write but still gets heartbeats. Its read must be fresh or report an age of at least 1 s.
     nodes.drop(0, 2);
     nodes.run(SECOND);
     const id = nodes.invoke(2, read());
@@ -180,12 +179,10 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     return seen?.data === 500 || age >= SECOND;
   },
 
-  // The injected bug adds the counters when it merges them, so an increment that both replicas already have is counted
-  // twice.
+  // This bug sums the counters when it merges them, so an increment that both replicas have is counted twice.
   'adds-when-merging': (given) =>
     writtenTogether(given, KINDS.counter, () => ({ kind: 'add', amount: 1 })),
-  // This bug derives OR-set tags from the clock. The test's adds all happen within one second, so with the bug their
-  // tags collide.
+  // This bug derives OR-set tags from the clock. All the adds here happen within one second, so their tags collide.
   'tags-by-clock': (given) =>
     writtenTogether(given, KINDS.set, (item) => ({ kind: 'act', name: 'add', fields: { item } })),
 
@@ -211,10 +208,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/**
- * Makes one change and replicates it to both replicas, then makes one concurrent change on each. Returns true if both
- * replicas end up with all three changes.
- */
+/** Replicates one change to both replicas, then makes a concurrent change on each. True if both keep all three. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {
@@ -261,7 +255,7 @@ function minorityRefuses(given: Given): boolean {
 }
 
 test.each(DYNAMO_BUGS)(
-  'the check written to expose the injected bug %s passes without that bug and fails with it',
+  'the check for the injected bug %s passes without that bug and fails with it',
   (bug) => {
     expect(CHECKS[bug]({})).toBe(true);
     expect(CHECKS[bug]({ bug })).toBe(false);

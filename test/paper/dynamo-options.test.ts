@@ -12,10 +12,7 @@ import {
   write,
 } from '../trace/dynamo/cluster.ts';
 
-/**
- * For each operation, returns the replicas that the coordinator contacted in its read or write `phase`. They are given
- * as a string of sorted ids, such as '02'.
- */
+/** For each operation, the replicas that the coordinator contacted in `phase`, as sorted ids in a string like '02'. */
 const askedIn = (nodes: Cluster, phase: 'read' | 'write'): string[] =>
   nodes
     .notesOf('coordinated')
@@ -51,7 +48,7 @@ test('a coordinator outside the ring (`outside`) stores nothing and does not cou
   expect(dynamoProtocol.responsible(nodes.state(0), 'wallet')).toBe(false);
 });
 
-test('with membersCoordinate, a non-owner forwards a request to an owner and relays the reply', () => {
+test('with `membersCoordinate`, a replica that does not own the key forwards the request to an owner and relays the reply', () => {
   const nodes = new Cluster(5, { n: 3, membersCoordinate: true });
   const [first, , , ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const paid = nodes.invoke(others[0]!, pay(100));
@@ -75,7 +72,7 @@ test('with membersCoordinate, a non-owner forwards a request to an owner and rel
   expect(nodes.state(first!).passedOnBy.size).toBe(0);
 });
 
-test('a coordinator answers both a forwarded request and its own client’s concurrent one', () => {
+test('a coordinator answers both a forwarded request and a concurrent request from its own client', () => {
   const nodes = new Cluster(5, { n: 3, membersCoordinate: true });
   const [first, , , outsider] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const own = nodes.invoke(first!, read());
@@ -129,18 +126,14 @@ test('Cassandra: the speculative retry delay is a percentile of read latency, in
     nodes.now += took * MS;
     nodes.deliverAll();
   }
-  // The percentile is recomputed only every 5 s, so the reads just made do not count yet. The retry delay still has its
-  // initial value: half the timeout, or 2,500 ms.
+  // The percentile is recomputed only every 5 s, so the retry delay still has its initial value: half the timeout.
   expect(rescued()).toBe(2500 * MS);
   nodes.run(5 * SECOND);
   // The retry delay is now 100 ms, the 80th percentile of the reads so far.
   expect(rescued()).toBe(100 * MS);
 });
 
-/**
- * Makes a write that only n0 has, then starts a read at n0. Returns the read's id and the stale replicas that
- * replied.
- */
+/** Writes to replica 0 alone, then starts a read there. Returns the read's id and the stale replicas that replied. */
 function readsWhatOneHas(nodes: Cluster): { id: number; stale: readonly number[] } {
   nodes.invoke(0, write(500));
   for (const other of [1, 2, 3, 4]) nodes.drop(0, other);
@@ -220,7 +213,7 @@ test('a duplicated request is applied once, even by a coordinator that is not an
   expect(nodes.held().filter((data) => data !== null)).toEqual([500, 500]);
 });
 
-test('retries of any of a client’s last sixteen payments are deduplicated', () => {
+test('a retry is deduplicated if it repeats any of the client’s last sixteen payments', () => {
   const nodes = new Cluster(3);
   const paid = Array.from({ length: 16 }, () => {
     const id = nodes.perform(0, pay(10));

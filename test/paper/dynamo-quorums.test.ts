@@ -39,7 +39,7 @@ test('§4.3 a key is stored on exactly the first n replicas of its preference li
   expect(holders).toEqual([...owners].sort((x, y) => x - y));
 });
 
-test('§4.4 the vector clock example: D5 [Sx3, Sy1, Sz1] reconciles D3 and D4', () => {
+test('§4.4 in the paper’s vector clock example, version D5 [Sx3, Sy1, Sz1] reconciles the concurrent versions D3 and D4', () => {
   const [Sx, Sy, Sz] = [0, 1, 2];
   const d1 = advanceVector([], Sx, 1);
   const d2 = advanceVector(d1, Sx, 2);
@@ -69,7 +69,7 @@ test('§4.5 a write is successful once W - 1 others have answered the coordinato
   expect(nodes.replies.get(id)).toEqual({ outcome: 'ok', data: 500, answeredBy: [0, 1, 2] });
 });
 
-test('Cassandra: writes go to all replicas, reads to just enough', () => {
+test('as in Cassandra, a write goes to all replicas, but a read goes to only as many as its quorum needs', () => {
   const nodes = new Cluster(5);
   nodes.invoke(0, write(500));
   expect(nodes.flights.map(({ to }) => to).sort((x, y) => x - y)).toEqual([1, 2, 3, 4]);
@@ -78,7 +78,7 @@ test('Cassandra: writes go to all replicas, reads to just enough', () => {
   expect(nodes.flights).toHaveLength(2);
 });
 
-test('readFanout all asks every live replica and still answers after R', () => {
+test('with `readFanout` set to `all`, a read asks every live replica but still completes after R replies', () => {
   const nodes = new Cluster(5, { readFanout: 'all' });
   const id = nodes.invoke(0, read());
   expect(nodes.flights.map(({ to }) => to).sort((x, y) => x - y)).toEqual([1, 2, 3, 4]);
@@ -89,13 +89,13 @@ test('readFanout all asks every live replica and still answers after R', () => {
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
 });
 
-test('with `writeFanout: ’quorum’`, a write is sent to only W replicas rather than to all', () => {
+test('with `writeFanout` set to `quorum`, a write is sent to only W replicas rather than to all', () => {
   const nodes = new Cluster(5, { writeFanout: 'quorum' });
   nodes.perform(0, write(500));
   expect(nodes.held().filter((data) => data === 500)).toHaveLength(3);
 });
 
-test('§4.5 R + W > N: a read returns the last acknowledged write', () => {
+test('§4.5 when R + W > N, a read returns the last acknowledged write', () => {
   const nodes = new Cluster(3, NO_REPAIR);
   nodes.invoke(0, write(500));
   nodes.drop(0, 2);
@@ -121,14 +121,14 @@ test('R + W <= N: a read can miss an acknowledged write', () => {
   expect(nodes.replies.get(seen)?.seen?.data).toBe(600);
 });
 
-test('R + W > N is not linearizable: of two reads during a write, the later can return the older value', () => {
+test('even with R + W > N, the later of two reads during a write can return the older value, which is not linearizable', () => {
   const nodes = new Cluster(3, { readRepair: 'async' });
   const wrote = nodes.invoke(2, write(500));
   const first = nodes.invoke(2, read());
   nodes.deliver(2, 0, 'read-request');
   nodes.deliver(0, 2, 'read-reply');
   expect(nodes.replies.get(first)?.seen?.data).toBe(500);
-  // The read repair of n0 and both replication messages are still in flight.
+  // The read repair sent to replica 0 and both of the write's replication messages are still in flight.
   const second = nodes.invoke(1, read());
   nodes.deliver(1, 0, 'read-request');
   nodes.deliver(0, 1, 'read-reply');
@@ -184,7 +184,7 @@ test('Cassandra: a request without a reachable quorum fails before any message i
   expect(nodes.held()).toEqual([600, 600, 600, 600, 600]);
 });
 
-test('Cassandra: write time-out 2 s, read time-out 5 s', () => {
+test('as in Cassandra, a write times out after 2 s and a read after 5 s', () => {
   const nodes = new Cluster(3);
   const alone = groups([0], [1], [2]);
   const [wrote, saw] = [nodes.invoke(0, write(500)), nodes.invoke(1, read())];
@@ -196,7 +196,7 @@ test('Cassandra: write time-out 2 s, read time-out 5 s', () => {
   expect(nodes.replies.get(saw)).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
 });
 
-test('Cassandra: a write at ONE fails if no owner is reachable, since a hint does not count', () => {
+test('as in Cassandra, a write at ONE fails if no owner of the key is reachable, since a hint does not count', () => {
   const nodes = new Cluster(4, { n: 2, read: 'ONE', write: 'ONE', quorum: 'strict' });
   const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);
@@ -206,7 +206,7 @@ test('Cassandra: a write at ONE fails if no owner is reachable, since a hint doe
   expect(nodes.hintsAt(others[0]!)).toBe(0);
 });
 
-test('§4.6 sloppy quorum: with the owners unreachable, the first n healthy replicas accept a write', () => {
+test('§4.6 sloppy quorum: if a key’s owners are unreachable, the first n healthy replicas accept the write', () => {
   const nodes = new Cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2 });
   const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);

@@ -43,7 +43,7 @@ test('hints repair a write whose messages were lost, even if no replica was ever
   expect(nodes.held()).toEqual([500, 500, 500]);
 });
 
-test('§4.5 read repair: a stale replica that was asked is brought up to date', () => {
+test('§4.5 read repair updates a stale replica that took part in the read', () => {
   const nodes = new Cluster(3, { ...NO_REPAIR, read: 'ALL', readRepair: 'async' });
   nodes.invoke(0, write(500));
   nodes.drop(0, 2);
@@ -121,7 +121,7 @@ test('a write gets a later timestamp than the version that its coordinator read,
   expect(nodes.notesOf('superseded')).toEqual([]);
 });
 
-test('Cassandra: with client timestamps, a write from a slow clock loses to the replica’s stored value', () => {
+test('as in Cassandra, with client timestamps, a write from a client with a slow clock loses to the stored value', () => {
   const nodes = new Cluster(2, { read: 'ONE', write: 'ONE', stamp: 'client' }, [0, -10 * SECOND]);
   nodes.perform(0, write(500));
   const later = nodes.perform(1, write(400));
@@ -143,7 +143,7 @@ test('two writes by one coordinator at the same instant get different timestamps
   expect(new Set(stamps).size).toBe(2);
 });
 
-test('a retry at any coordinator that has the write gets the original reply and writes nothing', () => {
+test('when a write is retried at a coordinator that already has it, the original reply is returned and nothing is written', () => {
   const nodes = new Cluster(3);
   const id = nodes.perform(0, pay(100));
   const before = nodes.state(1).store.get('wallet');
@@ -157,7 +157,7 @@ test('a retry at any coordinator that has the write gets the original reply and 
   expect(nodes.held()).toEqual([500, 500, 500]);
 });
 
-test('a retried payment is deduplicated even after many of its client’s older writes arrive', () => {
+test('a retried payment is still deduplicated after the replica receives many older writes from the same client', () => {
   const nodes = new Cluster(3, { ...ALWAYS_AN_ANSWER, ...NO_REPAIR });
   const older = Array.from({ length: 40 }, (_, ordinal) => ({
     key: `key-${ordinal}`,

@@ -76,7 +76,7 @@ test('a replica’s preset initial term and log survive a crash', () => {
   expect(raft.boot(0, config, journal)).toMatchObject({ term: 1, log: { length: 2 } });
 });
 
-test('a client’s retry of a read is answered too, even while the coordinator still waits for other replicas’ replies', () => {
+test('the coordinator answers a retried read again, even while it still waits for other replicas’ replies', () => {
   const nodes = new dynamo.Cluster(3, { read: 'ONE', readFanout: 'all' });
   const id = nodes.invoke(0, dynamo.read());
   const answers = (): number => nodes.log.filter((line) => line.includes('  answer')).length;
@@ -87,7 +87,7 @@ test('a client’s retry of a read is answered too, even while the coordinator s
   expect(answers()).toBe(2);
 });
 
-test('a read repair acknowledged after its read timed out sends no second reply', () => {
+test('when a read repair is acknowledged after its read timed out, the client gets no second reply', () => {
   const nodes = new dynamo.Cluster(3, {
     read: 'ALL',
     readRepair: 'blocking',
@@ -106,7 +106,7 @@ test('a read repair acknowledged after its read timed out sends no second reply'
   expect(nodes.held()).toEqual([500, 500, 500]);
 });
 
-test('a write coordinated by a replica whose clock is behind still overwrites the version that this replica already holds', () => {
+test('when a coordinator’s clock is behind, its write still overwrites the version that it already holds', () => {
   const nodes = new dynamo.Cluster(3, {}, [0, -SECOND / 2]);
   for (const [replica, data] of [500, 400].entries()) {
     nodes.perform(replica, dynamo.write(data));

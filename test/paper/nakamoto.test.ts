@@ -12,7 +12,7 @@ import { SECOND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';
 const PROVE = Boolean(process.env['PROVE']);
 const HOSTS = ['small', 'large'];
 
-/** Builds a scenario with two miners, each with a client of the same name. */
+/** Builds a scenario with two miners. Each has one client, which is named after it. */
 function twoMiners(nakamoto: object, timeline: Intervention[] = [], balance = 500): Scenario {
   const latency = { kind: 'constant', micros: ms(5) } as const;
   return {
@@ -53,16 +53,10 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
    */
   const EXACT = [0.2, 0.056, 0.01712, 0.005456, 0.0017818, 0.0005914];
   const PRINTED = [0.2045873, 0.0509779, 0.0131722, 0.0034552, 0.0009137, 0.0002428];
-  /**
-   * Stop simulating once the miner with 10 % of the power is this many blocks behind. Its chance of catching up is then
-   * only 1 in 9^8.
-   */
+  /** Stop once the 10 % miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
   const HOPELESS = 8;
 
-  /**
-   * Races a miner with 10% of the power against one with 90%. Returns the height of the stronger miner's chain at the
-   * last moment when it was not ahead.
-   */
+  /** Races the two miners. Returns the height of the 90 % miner's chain at the last moment when it was not ahead. */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -155,13 +149,13 @@ describe('Nakamoto consensus after a partition', () => {
     expect([0, 1].map((slot) => run.held(slot, 'wallet')?.data)).toEqual([200, 200]);
   });
 
-  test('a payment from the discarded fork is mined again exactly once if the balance still covers it', () => {
+  test('when the balance still covers a payment from the discarded fork, the payment is mined again exactly once', () => {
     const run = apart(pay(SECOND, 'small', 100), pay(SECOND, 'large', 300));
     run.runUntil(200 * SECOND);
     expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
   });
 
-  test('a payment on a discarded fork is not counted as undone while a crashed replica’s chain still contains it', () => {
+  test('while a crashed replica’s chain still contains a payment from a discarded fork, the payment is not counted as undone', () => {
     const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
     run.runUntil(110 * SECOND);
@@ -174,7 +168,7 @@ describe('Nakamoto consensus after a partition', () => {
   test.each([
     ['does not bring back a payment that was dropped, though a deposit covers it', 400, 110, 700],
     ['keeps a discarded payment that still fits', 100, 101.1, 600],
-  ])('a miner’s restart %s', (_, amount, crashesAt, balance) => {
+  ])('restarting a miner %s', (_, amount, crashesAt, balance) => {
     const change = { kind: 'add', amount: 500 } as const;
     const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
     const at = Math.round(crashesAt * SECOND);
@@ -197,7 +191,7 @@ describe('Nakamoto consensus after a partition', () => {
   });
 });
 
-test('the payments counted as undone are those that were confirmed and are missing from the balances @prove', () => {
+test('a payment is counted as undone exactly when it was confirmed but is missing from the balances @prove', () => {
   let total = 0;
   for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
@@ -283,7 +277,7 @@ test('a miner whose mempool is full refuses further payments @prove', () => {
   ).toEqual([MEMPOOL_MAX, MEMPOOL_MAX]);
 });
 
-test('a scenario that would produce too many blocks or votes is rejected, naming the responsible field @prove', () => {
+test('when a scenario would produce too many blocks or votes, validation rejects it and names the responsible field @prove', () => {
   const problems = (scenario: Scenario) =>
     scenarioProblems(scenario).map(({ kind, path }) => `${kind} ${path}`);
   expect(problems(twoMiners({ blockInterval: ms(1) }))).toEqual([

@@ -31,7 +31,7 @@ export function balanceAt(nodes: Cluster, at: ReplicaId, joined?: Joined) {
   return nodes.replies.get(id)?.seen?.data;
 }
 
-/** n0 and n2 both propose a payment from the balance of 600. Returns true if at most one is confirmed. */
+/** Replicas n0 and n2 both propose a payment from the balance of 600. Returns true if exactly one is confirmed. */
 export function onlyOneRivalPays(nodes: Cluster, afterBothPropose = (): void => {}): boolean {
   const first = proposePayment(nodes, 0, 400);
   const delayed = withhold(nodes);

@@ -37,11 +37,11 @@ describe('a Paxos acceptor', () => {
     ]);
   });
 
-  test('rejects a proposal below its promise (P1a)', () => {
+  test('rejects a proposal whose ballot is lower than the one it has promised (requirement P1a of “Paxos Made Simple”)', () => {
     expect(onlyOneRivalPays(serial())).toBe(true);
   });
 
-  test('accepts a proposal whose Prepare it never saw, and raises its promise to it', () => {
+  test('accepts a proposal whose Prepare it never saw, and raises its promise to that proposal’s ballot', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
     nodes.deliver(0, 2, 'paxos-propose');
@@ -63,7 +63,7 @@ describe('a Paxos acceptor', () => {
     ['paxos-propose', 'paxos-accepted', ['paxos-prepare', 'paxos-read']],
     ['paxos-commit', 'paxos-commit-ack', ['paxos-prepare', 'paxos-read', 'paxos-propose']],
   ] as const)(
-    'answers %s only after a disk sync, even with a periodic commit log',
+    'replies to a %s message only after a disk sync, even if its commit log is otherwise synced periodically',
     (asks, answer, before) => {
       const nodes = serial(3, { commitLog: 'periodic' });
       nodes.invoke(0, pay(400));
@@ -165,11 +165,11 @@ describe('a Paxos proposer', () => {
     ]);
   });
 
-  test('finishes a proposal that may have been chosen (P2c)', () => {
+  test('finishes a proposal that may already have been chosen (Paxos invariant P2c)', () => {
     expect(chosenValueSurvives(serial())).toBe(true);
   });
 
-  test('if several earlier proposals were accepted, it completes the one with the highest ballot (Paxos invariant P2c)', () => {
+  test('completes the highest-ballot proposal if several earlier proposals were accepted (Paxos invariant P2c)', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
     withhold(nodes);
@@ -187,7 +187,7 @@ describe('a Paxos proposer', () => {
     expect(nodes.replies.get(id)).toMatchObject({ seen: { data: 200 }, data: 150 });
   });
 
-  test('replicates a commit held by only one acceptor to a majority before it proposes', () => {
+  test('when only one acceptor holds a commit, the proposer replicates it to a majority before proposing', () => {
     const nodes = serial(3, { hintedHandoff: false });
     proposePayment(nodes, 0, 400);
     nodes.exchange(0, 1, 'paxos-propose');
@@ -255,7 +255,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandra�
     ['a declined payment', pay(700), 'declined'],
     ['a failed compare-and-set', cas(INITIAL + 1, 5), 'failed'],
   ])(
-    '%s prevents an earlier proposal that it did not see from being committed later',
+    'if %s does not see an earlier proposal, that proposal cannot be committed later',
     (_, op, outcome) => {
       const nodes = serial();
       proposePayment(nodes, 0, 400);
@@ -267,7 +267,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandra�
     },
   );
 
-  test('takes three rounds, since there is nothing to commit', () => {
+  test('the operation takes only three rounds (prepare, read, propose), since there is nothing to commit', () => {
     const nodes = serial();
     const id = nodes.invoke(0, read());
     for (const kind of ['paxos-prepare', 'paxos-read', 'paxos-propose'] as const) {
@@ -280,7 +280,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandra�
 });
 
 describe('a retried Paxos request', () => {
-  test('sent to another coordinator gets the same reply as the original request, even after other writes', () => {
+  test('when the retry goes to another coordinator, it gets the original reply, even after other writes', () => {
     const nodes = serial();
     const id = nodes.perform(0, pay(100));
     nodes.perform(1, pay(50));
@@ -292,7 +292,7 @@ describe('a retried Paxos request', () => {
     expect(nodes.held()).toEqual([450, 450, 450]);
   });
 
-  test('of a declined payment stays declined when the balance has grown', () => {
+  test('when a declined payment is retried, it stays declined even if the balance has grown', () => {
     const nodes = serial();
     const id = nodes.perform(0, pay(700));
     nodes.perform(1, write(1000));
@@ -303,7 +303,7 @@ describe('a retried Paxos request', () => {
     expect(nodes.held()).toEqual([1000, 1000, 1000]);
   });
 
-  test('that arrives after the client’s next payment has no effect', () => {
+  test('a retry has no effect if it arrives after the client’s next payment', () => {
     const nodes = serial();
     const id = nodes.perform(0, pay(100));
     nodes.perform(0, pay(50));
@@ -330,7 +330,7 @@ describe('Paxos within one region (the LOCAL_SERIAL level)', () => {
     ['one region', 1, ['declined', 'ok']],
     ['two regions', 3, ['ok', 'ok']],
   ])(
-    'of two concurrent payments of 400 from a balance of 600, both succeed only if made in different regions: %s',
+    'when two clients concurrently pay 400 from a balance of 600, both succeed only if they are in different regions (%s)',
     (_, rival, outcomes) => {
       const nodes = serial(6, LOCAL);
       const ids = [nodes.invoke(0, pay(400)), nodes.invoke(rival, pay(400))];
@@ -347,7 +347,7 @@ describe('Paxos within one region (the LOCAL_SERIAL level)', () => {
   });
 });
 
-test('a replica state cloned in the middle of a Paxos round is unaffected by the original’s later steps', () => {
+test('when a replica’s state is cloned during a Paxos round, the original’s later steps do not affect the clone', () => {
   const nodes = serial();
   proposePayment(nodes, 0, 400);
   const clone = dynamoProtocol.clone(nodes.state(0));

@@ -15,10 +15,7 @@ vi.setConfig({ testTimeout: 900_000 });
 
 interface SmokeCheck {
   readonly runs: number;
-  /**
-   * Ids of the published results that the estimate must match within tolerance after `runs` runs. For all other
-   * published results, it is enough that the estimate does not contradict them.
-   */
+  /** Ids of the published results that `runs` runs must match within tolerance. Others need only not be contradicted. */
   readonly settles: readonly string[];
   /**
    * The name of a scenario, and a function that deliberately breaks it. With only `runs` runs, the experiment must
@@ -98,10 +95,7 @@ function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   });
 }
 
-/**
- * The id of the experiment that runs only with PROVE=1. It needs the most runs, and differs from the `pbs-ssd`
- * experiment only in its delays.
- */
+/** The experiment that runs only with PROVE=1. It needs the most runs, and is just `pbs-ssd` with other delays. */
 const LONG = 'pbs-disk';
 const SELECTED = EXPERIMENTS.filter(({ id }) => process.env['PROVE'] || id !== LONG);
 
@@ -117,7 +111,7 @@ describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const)
       expect(names.flatMap((name) => contradicted(part(experiment, name), few))).toEqual([]);
     });
 
-    test('a few runs of a deliberately wrong scenario are enough to contradict the published results @prove', () => {
+    test('when a scenario is deliberately made wrong, a few runs are enough to contradict the published results @prove', () => {
       const [name, change] = few.mistake;
       const right = part(experiment, name);
       const wrong = { ...right, scenarios: { [name]: change(right.scenarios[name]!) } };
@@ -130,25 +124,20 @@ test.each([
   ['fits', 104, 101, 107],
   ['differs', 106, 105.5, 106.5],
   ['differs', 130, 110, 190],
-  // The expected rating is `open` (undecided): the estimate of 106 is outside 100 ± 5%, but its confidence interval,
-  // 103 to 109, is partly inside.
+  // Rated `open` (undecided): the estimate 106 is outside 100 ± 5%, but its confidence interval is partly inside.
   ['open', 106, 103, 109],
-  // These rows are rated `open` (undecided): the estimate equals the published value, but its confidence interval is
-  // too wide to confirm the match.
+  // These rows are `open` (undecided): the estimate matches, but its confidence interval is too wide to confirm it.
   ['open', 100, 90, 112],
   ['open', 100, 98, Infinity],
 ] as const)(
-  'against a published 100 ± 5 %%, the rating is %s for the estimate %f with a confidence interval from %f to %f',
+  'for a published value of 100 ± 5 %%, the fit is rated "%s" when the estimate is %f with a confidence interval of %f to %f',
   (fit, value, low, high) => {
     const row = { ...EXPERIMENTS[0]!.published[0]!, value: 100, tolerance: 0.05 };
     expect(fitOf(row, { row: row.row, estimate: { value, low, high, count: 9 } })).toBe(fit);
   },
 );
 
-/**
- * An experiment may use up to this many times its default number of runs. If that is not enough to tell whether a
- * result matches the published value, the test fails.
- */
+/** An experiment may use up to this many times its default number of runs. If it is still undecided, the test fails. */
 const MAX_RUNS_FACTOR = 60;
 
 /** Adds runs, up to `most`, until each published row is clearly within or outside its tolerance. */
@@ -175,7 +164,7 @@ const PARTS = EXPERIMENTS.flatMap((experiment) =>
 );
 
 test.runIf(process.env['PROVE']).each(PARTS)(
-  'experiment %s, scenario %s: reproduces every published number within its tolerance',
+  'the experiment %s, in its scenario %s, reproduces every published number within its tolerance',
   async (_, name, experiment) => {
     const asked = part(experiment, name);
     const samples = await settle(asked, experiment.runs * MAX_RUNS_FACTOR);
@@ -190,10 +179,7 @@ const FOLDER = new URL('scenarios/', import.meta.url);
 const scenarioOf = (file: string): Scenario =>
   valueOf(loadScenario(readFileSync(new URL(file, FOLDER), 'utf8')));
 
-/**
- * The one scenario file that the next test skips, because no published table covers it. wars.test.ts checks it against
- * the WARS model of quorum staleness instead.
- */
+/** The next test skips this file, as no published table covers it. wars.test.ts checks it against the WARS model. */
 const WAN = 'pbs-wan-r1-w1.json';
 
 test.each(readdirSync(FOLDER).filter((file) => file !== WAN))(

@@ -14,7 +14,7 @@ const island = [
 ] as const;
 
 describe('ReadIndex (dissertation 6.4)', () => {
-  test('(1) a read waits until the leader has committed the no-op of its term', () => {
+  test('step 1: a read waits until the leader has committed the no-op entry of its term', () => {
     const cluster = new Cluster({ size: 3, settings: { preVote: false } });
     cluster.timeout(0);
     cluster.exchange(0, 1);
@@ -31,7 +31,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(cluster.state(0).role).toMatchObject({ reads: [{ readIndex: 2 }] });
   });
 
-  test('(3) a read waits for a majority to acknowledge a heartbeat sent after it began', () => {
+  test('in step 3 of the algorithm, a read waits for a majority to acknowledge a heartbeat sent after the read began', () => {
     const cluster = elected({ size: 5 });
     cluster.timeout(0, 'heartbeat');
     for (const to of [1, 2, 3, 4]) cluster.deliver(0, to);
@@ -44,7 +44,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', seen: { data: 0 } }]);
   });
 
-  test('(4) a read is answered from a state that has applied the read index', () => {
+  test('step 4: a read is answered only after the log is applied up to the read index', () => {
     const cluster = elected({ size: 3 });
     cluster.perform(0, write(7));
     const id = cluster.perform(1, read, 1);
@@ -102,14 +102,14 @@ describe('Raft client sessions, which deduplicate retries (§8, dissertation 6.3
     expect(cluster.value(2)).toBe(400);
   });
 
-  test('a payment retried at a new leader that already has it uncommitted applies once', () => {
+  test('when a payment is retried at a new leader that has it uncommitted in its log, it is applied only once', () => {
     const cluster = elected({ size: 3, initial: { x: 500 }, settings: { preVote: false } });
     cluster.invoke(0, pay(100), 0, 0);
     cluster.deliver(0, 1);
     cluster.crash(0);
     cluster.timeout(1);
     cluster.exchange(1, 2);
-    // n1 is leader and holds the payment uncommitted; the client retries.
+    // Replica 1 is now the leader and has the payment in its log, uncommitted. The client retries the payment.
     const id = cluster.perform(1, pay(100), 0, 0);
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', data: 400 }]);
     expect(cluster.value(1)).toBe(400);
@@ -126,7 +126,7 @@ describe('Raft client sessions, which deduplicate retries (§8, dissertation 6.3
 });
 
 describe('Raft client requests without a reachable leader', () => {
-  test('a leaderless replica in a minority refuses a request, reporting that it reaches 2 of 5', () => {
+  test('a replica in a leaderless minority refuses a request and reports that it can reach only 2 of 5 replicas', () => {
     const cluster = new Cluster({ size: 5, initial: { x: 500 } });
     cluster.elect(2);
     cluster.cut(...island);
@@ -177,7 +177,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(answers(cluster, id)).toMatchObject([{ gathered: { have: 1, of: 3, need: 2 } }]);
   });
 
-  test('probing which peers are reachable starts no election and changes no term', () => {
+  test('a replica’s probe for reachable peers starts no election and changes no term', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.perform(0, read);
     expect(cluster.seats.map(({ state }) => [state!.role.kind, state!.term])).toEqual([
@@ -246,7 +246,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(cluster.value(3)).toBe(7);
   });
 
-  test('a forwarded read fails definitely when its leader is lost', () => {
+  test('when a follower loses its leader, a read that it had forwarded ends as `failed`, not `unknown`', () => {
     const cluster = elected({ size: 3 });
     const id = cluster.invoke(1, read);
     cluster.timeout(1);
@@ -264,7 +264,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'failed', why: 'no-leader' }]);
   });
 
-  test('a forwarded request still succeeds if its target steps down and is re-elected', () => {
+  test('a forwarded request still succeeds if the leader that it was sent to steps down and is re-elected', () => {
     const cluster = elected({ size: 3 });
     const refused = cluster.invoke(1, write(7), 1);
     const late = cluster.invoke(1, write(8), 2);

@@ -51,8 +51,7 @@ const played = (scenario: Scenario): Simulation => simulated({ scenario, seed: 3
 
 test('a payment takes one disk write plus the network round trips', () => {
   const { latency } = played(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
-  // Expect 25 ms for the disk write plus 4 ms per round trip. A payment takes one round trip if it is made at the
-  // leader's site, and two otherwise.
+  // Expect 25 ms for the disk write plus 4 ms per round trip: one trip from the leader's site, two from elsewhere.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });

@@ -48,7 +48,7 @@ test('§5.1 a vote is sent only after it is on disk', () => {
   expect(cluster.take(1, 0).message).toMatchObject({ granted: true });
 });
 
-test('§5.2 a replica starts as a follower and stays one while it hears its leader', () => {
+test('§5.2 a replica starts as a follower and stays one as long as it hears from its leader', () => {
   const cluster = new Cluster({ size: 3 });
   expect(roles(cluster)).toEqual(['follower', 'follower', 'follower']);
   cluster.elect(0);
@@ -95,7 +95,7 @@ test('§5.2 a replica votes for at most one candidate a term, first come first s
   expect(cluster.take(1, 0).message).toMatchObject({ granted: false });
 });
 
-test('§5.2 a candidate steps down on AppendEntries of its term', () => {
+test('§5.2 a candidate steps down when it receives AppendEntries for its own term', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.inject(1, 0, appendEntries(1));
@@ -137,7 +137,7 @@ test.each([
   ['the same last term and a shorter log', [1], [1, 1], false],
   ['an equal log', [1, 1], [1, 1], true],
 ])(
-  '§5.4.1 only an up-to-date log gets the vote: a candidate with %s',
+  '§5.4.1 a vote is granted only if the candidate’s log is up to date (here the candidate has %s)',
   (_, candidate, voter, granted) => {
     const journals = [logOf(3, candidate), logOf(3, voter)];
     const cluster = new Cluster({ size: 2, settings: plain, journals });
@@ -147,7 +147,7 @@ test.each([
   },
 );
 
-test('the majority is computed from the logged membership, not from reachable peers', () => {
+test('a candidate needs a majority of the members in its log, not just of the peers that it can reach', () => {
   const members = [0, 1, 2, 3, 4];
   const record: RaftRecord = {
     kind: 'entries',
@@ -235,7 +235,7 @@ test('dissertation 6.2 (CheckQuorum): a leader without a majority for an electio
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('dissertation 6.2 (CheckQuorum): a leader’s step-down timer runs from when it sent the last heartbeat that a majority acknowledged', () => {
+test('dissertation 6.2 (CheckQuorum): once a majority acknowledges a heartbeat, the step-down timer runs from its send time', () => {
   const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');
@@ -245,7 +245,7 @@ test('dissertation 6.2 (CheckQuorum): a leader’s step-down timer runs from whe
   expect(cluster.seats[0]!.timers.get('election')).toEqual([220_000, 220_000]);
 });
 
-test('dissertation 6.2 (CheckQuorum): when disabled, the leader sets no step-down timer', () => {
+test('dissertation 6.2: when CheckQuorum is disabled, the leader sets no step-down timer', () => {
   const cluster = elected({ size: 3, settings: plain });
   expect(cluster.seats[0]!.timers.has('election')).toBe(false);
 });

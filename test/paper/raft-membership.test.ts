@@ -30,7 +30,7 @@ describe('joint consensus (§6)', () => {
     ['a majority of the old group alone', [0, 1], false],
     ['majorities of both', [0, 1, 3], true],
   ])(
-    'when the leader reaches %s (replicas %s), it can commit and be re-elected: %s',
+    'if the leader can reach %s (replicas %s), then “it can commit and be re-elected” is %s',
     (_, reached, decides) => {
       const cluster = three();
       cluster.cut(
@@ -96,7 +96,7 @@ describe('single-server membership changes (dissertation 4.1)', () => {
   });
 });
 
-test('a new leader that missed the latest membership request does not revert it', () => {
+test('when a new leader missed the latest membership change request, it does not revert that change', () => {
   const cluster = three();
   cluster.configure([0, 1], [1, 2]);
   cluster.configure(ALL, [0]);
@@ -108,15 +108,14 @@ test('a new leader that missed the latest membership request does not revert it'
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a stale leader that saw nothing to change in a membership request still applies it after being re-elected', () => {
+test('when a membership request looks like a no-op to a stale leader, that leader still applies it once re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // Replica 0 is cut off and still believes that the voters are 0, 1 and 2, so it treats this request as changing
-  // nothing.
+  // Replica 0 is cut off and still believes that the voters are 0, 1 and 2, so it treats this request as a no-op.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);
@@ -143,8 +142,7 @@ test('dissertation 4.2.2: a leader commits its own removal without counting itse
   cluster.configure([1, 2]);
   for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // Replica 1 receives the entry that removes the leader, replica 0. That is not enough to commit the entry, because
-  // the leader no longer counts itself.
+  // Replica 1 gets the entry that removes the leader, but that does not commit it: the leader does not count itself.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');
@@ -165,7 +163,7 @@ test('a non-voter does not start an election', () => {
 });
 
 test.each([1, 2])(
-  'a leader that is the only voter in a cluster of %i satisfies CheckQuorum without hearing from any peer',
+  'when a leader is the only voter among %i replicas, it passes CheckQuorum without hearing from any peer',
   (size) => {
     const cluster = elected({ size, settings: { voters: [0] } });
     cluster.seats[0]!.timers.delete('election');

@@ -25,8 +25,7 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Reproduces Figure 8 of the Raft paper. The 65 old-term entries do not fit in one message, so followers receive most
-  // of them before the new leader's own no-op entry.
+  // Figure 8 of the Raft paper. The 65 old-term entries overflow one message, so most arrive before the new no-op.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {
@@ -76,8 +75,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return brokenIn(cluster);
     },
   },
-  // The leader counts its own copy of an entry before syncing it to disk, and so commits with just one follower. It
-  // then crashes and loses that copy.
+  // The leader counts its own unsynced copy of an entry, commits with one follower, then crashes and loses the copy.
   'leader-counts-before-sync': {
     breaks: 'Leader Completeness',
     options: { size: 3, settings: { preVote: false } },
@@ -141,7 +139,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.timeout(0, 'heartbeat');
       const overtaken = cluster.take(0, 1);
       cluster.invoke(0, write(7));
-      cluster.exchange(0, 1); // The entry is now committed on n0 and n1.
+      cluster.exchange(0, 1); // The written entry is now committed on replicas 0 and 1.
       cluster.inject(0, 1, overtaken.message);
       cluster.crash(0);
       cluster.inFlight.length = 0;
@@ -198,8 +196,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return staleIn(cluster, id, 7);
     },
   },
-  // Reproduces a known bug in Raft's single-server membership changes. Starting from four voters, leader n0 adds n4
-  // while a competing leader, n1, removes n0.
+  // A known bug in Raft's single-server membership changes: with four voters, n0 adds n4 while leader n1 removes n0.
   'membership-before-own-term-commit': {
     breaks: 'Leader Completeness',
     options: {
@@ -225,8 +222,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return brokenIn(cluster);
     },
   },
-  // Figure 10 of the Raft paper: without joint consensus, a majority of the three old voters and a majority of the five
-  // new voters need not overlap.
+  // Raft paper, Figure 10: without joint consensus, majorities of the 3 old and 5 new voters need not overlap.
   'direct-switch': {
     breaks: 'Leader Completeness',
     options: { size: 5, settings: { preVote: false, voters: [0, 1, 2] } },
@@ -242,13 +238,13 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   },
 };
 
-test.each(RAFT_BUGS)('detects the injected bug %s', (bug) => {
+test.each(RAFT_BUGS)('Raft’s safety checks detect the injected bug %s', (bug) => {
   const { breaks, options, run } = SCHEDULES[bug];
   expect(run(new Cluster({ ...options, bug }))).toContain(breaks);
 });
 
 test.each(RAFT_BUGS)(
-  'without the bug %s, Raft stays safe under the sequence of events that exposes that bug',
+  'when the bug %s is off, Raft stays safe through the sequence of events that would expose it',
   (bug) => {
     const { options, run } = SCHEDULES[bug];
     const cluster = new Cluster(options);

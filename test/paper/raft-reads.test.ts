@@ -7,7 +7,7 @@ import { read, write } from './raft-logs.ts';
 const answers = (cluster: Cluster, id: number): Reply[] =>
   cluster.replies.filter((reply) => reply.id === id).map(({ reply }) => reply);
 
-test('a heartbeat round confirms only the reads that arrived before it (6.4)', () => {
+test('dissertation 6.4: a heartbeat round confirms only the reads that arrived before it', () => {
   const cluster = elected({ size: 3 });
   cluster.now = 10_000;
   const earlier = cluster.invoke(0, read);
@@ -57,7 +57,7 @@ describe('leases (6.4.1)', () => {
   });
 
   test.each(['lives on', 'crashes and comes back'])(
-    'a follower that has acknowledged the leader grants no vote until the lease expires, when that follower %s',
+    'when a follower has acknowledged the leader and then %s, it grants no vote until the lease expires',
     (how) => {
       const cluster = elected({ size: 3, settings: { ...lease, preVote: false } });
       cluster.cut([0], [1, 2]);
@@ -81,7 +81,7 @@ describe('Raft reads served by followers (dissertation 6.4)', () => {
     const cluster = elected({ size: 3, settings });
     cluster.invoke(0, write(7));
     cluster.deliver(0, 1);
-    cluster.exchange(0, 2); // n2 acknowledges the write, which commits it. The next line drops the message that would tell n1 of the commit.
+    cluster.exchange(0, 2); // Replica 2's acknowledgement commits the write. The next line drops the message that would tell replica 1.
     cluster.drop(0, 1);
     const id = cluster.invoke(1, read, 1);
     cluster.deliver(1, 0, 'forward');
@@ -94,7 +94,7 @@ describe('Raft reads served by followers (dissertation 6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ seen: { data: 7 }, answeredBy: [1] }]);
   });
 
-  test('a read at the follower of a deposed leader waits, then fails', () => {
+  test('when a follower’s leader has been deposed, a read at that follower waits and then fails', () => {
     const cluster = elected({ size: 5, settings });
     cluster.cut([0, 1], [2, 3, 4]);
     cluster.now = 200_000;

@@ -57,12 +57,12 @@ test('dissertation 10.2.1: the leader counts toward the majority only once the e
   expect(cluster.state(0).commitIndex).toBe(1);
   cluster.sync(0);
   expect(cluster.replies).toMatchObject([{ id, reply: { outcome: 'ok', data: 7 } }]);
-  // The leader's fsync alone must make it tell the follower about the commit, without waiting for a heartbeat.
+  // Once the leader has synced its disk, it must tell the follower about the commit without waiting for a heartbeat.
   cluster.stabilize();
   expect(cluster.value(1)).toBe(7);
 });
 
-test('dissertation 10.2.1: a majority of followers commits an entry that is not on the leader’s disk', () => {
+test('dissertation 10.2.1: an entry commits once a majority of replicas has it on disk, even if the leader is not among them', () => {
   const cluster = elected({ size: 3 });
   cluster.holdDisk(0);
   const id = cluster.perform(0, write(7));
@@ -178,7 +178,7 @@ test.each([
   expect(cluster.invariants.broken).toEqual([]);
 });
 
-test('§5.3 a run of conflicting entries of one term is skipped in one step', () => {
+test('§5.3 consecutive conflicting entries of one term are skipped in one step', () => {
   const mine = [1, ...Array.from({ length: 40 }, () => 5)];
   const theirs = [1, ...Array.from({ length: 40 }, () => 3)];
   const journals = [logOf(5, mine, 3), logOf(5, mine, 3), logOf(5, theirs, 3)];
@@ -199,7 +199,7 @@ test('§5.3 lost entries are resent after the next heartbeat', () => {
   expect(cluster.value(1)).toBe(2);
 });
 
-test('an AppendEntries message is attributed to the client request that it carries, even when resent, but a heartbeat is not', () => {
+test('an AppendEntries message, even a resent one, is attributed to the client request it carries; a heartbeat to none', () => {
   const cluster = elected({ size: 2 });
   const id = cluster.invoke(0, write(7));
   expect(serves(cluster.take(0, 1).message)).toBe(id);
@@ -239,7 +239,7 @@ test('a cloned replica state is independent of the original in every role', () =
   for (const [clone, role] of clones) expect(clone.role).toEqual(role);
 });
 
-test('§5.3 reordered AppendEntries converge without a flood of retransmissions', () => {
+test('§5.3 when AppendEntries messages are reordered, the logs converge without a flood of retransmissions', () => {
   const cluster = elected({ size: 3 });
   for (let i = 1; i <= 20; i++) cluster.invoke(0, write(i));
   cluster.inFlight.reverse();

@@ -66,7 +66,7 @@ test('while a snapshot is in flight to a follower, the leader sends it only hear
   expect(messageClass(cluster.take(2, 0).message)).toBe('answer');
 });
 
-test('a snapshot is acknowledged once it is on the disk', () => {
+test('a follower acknowledges a snapshot only once the snapshot is on its disk', () => {
   const cluster = catchingUp();
   cluster.holdDisk(2);
   cluster.deliver(0, 2);
@@ -85,16 +85,15 @@ test('a snapshot that is lost is sent again after the next heartbeat', () => {
   expect(cluster.value(2)).toBe(8);
 });
 
-test('Figure 13 (1) a snapshot from a stale term is rejected with the current term', () => {
+test('Figure 13, rule 1: a replica rejects a snapshot from a stale term and replies with its current term', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
   expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
-  // The reply must say `refused` explicitly. The term alone is not enough: if the sender has meanwhile become leader of
-  // term 9, it would take the reply for a success.
+  // The reply must say `refused`: a sender that has since become leader of term 9 would otherwise see a success.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });
 
-test('Figure 13 (6) a log that contains the snapshot’s last entry is retained', () => {
+test('Figure 13, step 6: a follower keeps its log if the log contains the snapshot’s last entry', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 2, 3, 3])] });
   cluster.inject(0, 1, snapshotOf(2, 2));
   expect(retained(cluster, 1)).toEqual([0, [0, 1, 2, 3, 3]]);

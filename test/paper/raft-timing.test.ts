@@ -23,10 +23,7 @@ interface Elected {
   readonly term: number;
 }
 
-/**
- * Runs five Raft servers until they elect a leader. All election timers start at time 0. `down` is the number of
- * servers that crash right at the start.
- */
+/** Runs five Raft servers until they elect a leader. At time 0, all election timers start and `down` servers crash. */
 function elections(
   seed: number,
   settings: RaftSettings,
@@ -41,7 +38,6 @@ function elections(
     members.filter((b) => b > a).map((b) => ({ a, b, latency, loss: 0 })),
   );
   const watcher: Observer = {
-    // These simulations are never cloned, so `clone` can return the same watcher.
     clone: () => watcher,
     noted: (at, _slot, note): void => {
       const said = note as RaftNote;

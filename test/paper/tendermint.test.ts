@@ -22,9 +22,7 @@ const NAMES = new Map<unknown, string>([
   [null, 'nil'],
 ]);
 
-/**
- * Builds a driver for one replica. At height 1, replica r proposes in round r. Self-addressed messages arrive at once.
- */
+/** Builds a driver for one replica. At height 1, replica r proposes in round r. Messages to itself arrive at once. */
 function replica(self = 3, byzantine: number[] = [], seed?: number) {
   const config = {
     replicas: [0, 1, 2, 3],
@@ -78,7 +76,6 @@ function replica(self = 3, byzantine: number[] = [], seed?: number) {
       timers.clear();
       step({ kind: 'started' });
     },
-    /** Returns the votes that this replica has sent so far. */
     cast: () =>
       sent
         .filter(({ to, message }) => to === (self + 1) % 4 && 'value' in message)
@@ -144,7 +141,7 @@ test.each([
   ['the locked block', A, 'prevote 1 1'],
   ['nil in place of another block', B, 'prevote 1 nil'],
 ])(
-  'Algorithm 1, line 23: a locked replica prevotes for %s, even after a restart',
+  'Algorithm 1, line 23: even after a restart, a replica that is locked on a block prevotes for %s',
   (_, proposed, vote) => {
     for (const restarts of [false, true]) {
       const one = replica().lockA();
@@ -242,7 +239,7 @@ test('a restarted replica does not vote again in the same step', () => {
   expect(one.cast()).toEqual(['prevote 0 1']);
 });
 
-test('a Byzantine replica proposes two blocks, and sends each peer a vote that matches the peer’s own', () => {
+test('a Byzantine replica proposes two blocks, and tells each peer that it votes for the same block as that peer', () => {
   const one = replica(0, [0]);
   one.step({ kind: 'invoke', request: payment(1) });
   one.votes('prevote', 0, A, [1]);
@@ -271,7 +268,7 @@ test.each([
   },
 );
 
-test('Algorithm 1, line 49: a block that forges another block’s id is not decided', () => {
+test('Algorithm 1, line 49: a replica does not decide on a forged block that carries another block’s id', () => {
   const one = replica();
   one.proposal(0, { ...B, id: A.id });
   one.proposal(0, A);
@@ -279,7 +276,7 @@ test('Algorithm 1, line 49: a block that forges another block’s id is not deci
   expect(one.state().block).toBe(A);
 });
 
-test('if a proposer’s copy of its own proposal is dropped, it still prevotes for that proposal at the next heartbeat', () => {
+test('if a proposer’s message to itself is dropped, it still prevotes for its own proposal at the next heartbeat', () => {
   const one = replica(0);
   one.step({ kind: 'invoke', request: payment(1) }, true);
   expect(one.cast()).toEqual([]);
@@ -287,7 +284,7 @@ test('if a proposer’s copy of its own proposal is dropped, it still prevotes f
   expect([one.cast(), one.state().pending]).toEqual([['prevote 0 1'], []]);
 });
 
-test('Algorithm 1, line 42: a block whose prevotes arrive after its round is re-proposed as the valid block', () => {
+test('when a block’s prevotes arrive after its round, it is proposed again as the valid block (Algorithm 1, line 42)', () => {
   const one = replica(2);
   one.votes('prevote', 1, null, [0, 1]);
   one.proposal(0, A);
@@ -316,7 +313,7 @@ test('a commit message decides all its blocks, even if one block’s precommits 
   expect(one.state().block).toBe(chain.at(-1));
 });
 
-test('the message log stays bounded over failed rounds but retains the valid block’s prevotes', () => {
+test('over many failed rounds, the message log stays bounded but keeps the prevotes for the valid block', () => {
   const one = replica().lockA();
   const sizes = Array.from({ length: 40 }, (_, index) => {
     for (const kind of ['prevote', 'precommit']) one.votes(kind, index + 1, null, [0, 1, 2]);

@@ -24,10 +24,7 @@ const REPLICAS = [1, 2, 3];
 const hostsOf = (city: City): string[] => REPLICAS.map((copy) => `${city}-${copy}`);
 const HOSTS = CITIES.flatMap(hostsOf);
 
-/**
- * The latency between a client and its replica, in µs. It is set to the smallest allowed value, and is subtracted from
- * the measured latencies.
- */
+/** The latency between a client and its replica, in µs: the smallest allowed. It is subtracted from measurements. */
 const ACCESS = 1;
 const FAULT_AT = ms(2_000);
 /** Elections and failure detection have finished by this time. */
@@ -117,8 +114,7 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
     );
     expect(asked.length).toBeGreaterThan(10);
     const answered = asked.filter(({ outcome }) => outcome === 'ok');
-    // Null means that the city is unavailable: none of its requests succeeded. If some did, the assertions that follow
-    // require all, or under Paxos most, to succeed.
+    // Null means that no request from the city succeeded. Otherwise all must succeed, or most under Paxos.
     if (answered.length === 0) return null;
     // Under Paxos, a request that contends with another for the same wallet restarts and can miss its deadline.
     if (service.write === 'SERIAL') expect(answered.length).toBeGreaterThan(0.8 * asked.length);
@@ -134,7 +130,7 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
   return { check: everywhere(true), payment: everywhere(false) };
 }
 
-/** Allows 0.2 ms by default, because a round trip between hosts of one city takes 0.1 ms. */
+/** Asserts that the times match within `tolerance` ms. The default is 0.2, as a round trip inside a city takes 0.1 ms. */
 function expectTimes(found: Times, calculated: Times, tolerance = 0.2): void {
   const close = found.every((time, city) => {
     const expected = calculated[city]!;
@@ -168,7 +164,7 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   },
 );
 
-test('a SERIAL payment takes four QUORUM round trips and a read three; LOCAL_SERIAL needs no other city @prove', () => {
+test('a SERIAL payment takes four QUORUM round trips, a SERIAL read takes three, and LOCAL_SERIAL stays within one city @prove', () => {
   const serial = measured(levels('SERIAL'));
   expectTimes(serial.payment, [100, 120, 100], 0.5);
   expectTimes(serial.check, [75, 90, 75], 0.5);
@@ -230,7 +226,7 @@ test.each(failures)(
 );
 
 test.each(failures)(
-  'Raft with its leader in Mumbai has the latencies predicted by calculation, in the failure case: %s',
+  'in the failure case “%s”, Raft with its leader in Mumbai has the calculated latencies',
   (failure) => {
     const { check, payment } = measured(ledFrom('mumbai'), FAILURES[failure]);
     const calculated =

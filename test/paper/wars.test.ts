@@ -1,7 +1,4 @@
-/**
- * Compares the engine with a direct Monte Carlo implementation of the WARS model (Bailis et al., VLDB 2012, §4)
- * across delay distributions, N, R, W and distant datacentres.
- */
+/** Compares the engine with a Monte Carlo WARS model (Bailis et al., VLDB 2012, §4) across delays, N, R, W and sites. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
@@ -36,10 +33,7 @@ interface Outcome {
   readonly write: Float64Array;
 }
 
-/**
- * Runs Monte Carlo trials of the WARS model of quorum latency and staleness (Bailis et al., VLDB 2012) directly,
- * without the simulator.
- */
+/** Runs Monte Carlo trials of the WARS quorum staleness model (Bailis et al., VLDB 2012), without the simulator. */
 function wars({ read, write, legs, copies, after }: Model): Outcome {
   const all = Array.from({ length: copies }, (_, copy) => copy);
   const fresh = after.map(() => 0);
@@ -147,14 +141,14 @@ test.each([
   [3, 2, 1],
   [5, 2, 3],
 ])(
-  'the simulator matches the WARS staleness model at N=%i R=%i W=%i when each of the four message delays differs @prove',
+  'with N=%i R=%i W=%i and four different message delays, the simulator matches the WARS model of quorum staleness @prove',
   (copies, read, write) => {
     const predicted = wars({ read, write, legs: LEGS, copies, after: AFTER });
     expect(differing(systemOf(copies, read, write), rowsOf(predicted, AFTER))).toEqual([]);
   },
 );
 
-test('the comparison with the simulator fails for a staleness model whose write-ack and read-response delays are swapped @prove', () => {
+test('if the staleness model’s write-ack and read-response delays are swapped, it no longer matches the simulator @prove', () => {
   const legs = { ...LEGS, a: LEGS.s, s: LEGS.a };
   const predicted = wars({ read: 2, write: 1, legs, copies: 3, after: AFTER });
   expect(differing(systemOf(3, 2, 1), rowsOf(predicted, AFTER))).not.toEqual([]);
@@ -172,8 +166,7 @@ test('the engine matches the WARS model across three datacentres 75 ms apart @pr
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // The delay of a read request to replica `to`. Every trial samples replica 0 first, so that is when the reader
-    // moves on to the next city.
+    // A read request's delay to replica `to`. Each trial starts at replica 0, so the reader changes city then.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);

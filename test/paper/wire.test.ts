@@ -39,7 +39,7 @@ test('Raft: an overloaded host still handles heartbeats and votes, and refuses o
 
 test('Raft: message size grows with its entries or snapshot versions', () => {
   const entry = raft.bytes(append(1)) - raft.bytes(append(0));
-  // Over 8 bytes, because an entry holds at least a term and a command.
+  // An entry must take over 8 bytes, because it holds at least a term and a command.
   expect(entry).toBeGreaterThan(8);
   expect(raft.bytes(append(3))).toBe(raft.bytes(append(0)) + 3 * entry);
   expect(raft.bytes(snapshot([7, 8]))).toBe(raft.bytes(append(2)));
@@ -68,7 +68,7 @@ const version = (key: string, vector: readonly number[]): DynamoVersion => ({
   seen: null,
 });
 
-test('Dynamo: message size grows with its versions or Merkle hashes', () => {
+test('a Dynamo message’s size grows with the number of versions or Merkle hashes that it carries', () => {
   const sent = (versions: readonly DynamoVersion[]): number =>
     dynamo.bytes({ kind: 'handoff', versions });
   const empty = sent([]);
@@ -83,7 +83,7 @@ test('Dynamo: message size grows with its versions or Merkle hashes', () => {
   expect(dynamo.bytes({ kind: 'merkle', depth: 1, nodes }) - empty).toBe(24);
 });
 
-test('a message lists the ids of the versions that its receiver may store', () => {
+test('`carries` returns the ids of the versions in a message that its receiver may store', () => {
   const held = version('a', []);
   expect(dynamo.carries({ kind: 'copy', owner: 0, version: held })).toEqual([5]);
   expect(dynamo.carries({ kind: 'read-reply', operation: 7, version: held })).toEqual([]);
@@ -99,7 +99,7 @@ test('a message lists the ids of the versions that its receiver may store', () =
   expect(raft.carries(snapshot([7, 8]))).toEqual([7, 8]);
 });
 
-test('perRegion places exactly that many owners in each region', () => {
+test('the `perRegion` setting gives each key exactly that many replicas in each region', () => {
   const regions = ['west', 'west', 'west', 'south', 'south', 'south'];
   const nodes = new Cluster(6, { regions, perRegion: 2 });
   for (const key of ['wallet', 'a', 'b', 'c']) {

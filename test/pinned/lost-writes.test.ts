@@ -16,7 +16,7 @@ function lost(run: Pick<Run, 'scenario' | 'mode' | 'interventions'>) {
   return { ...counts, sum: found.reduce((sum, { at, version }) => sum + at + version, 0) };
 }
 
-test('the lost writes match a saved baseline when a replica is down for longer than hints are kept for it', () => {
+test('when a replica stays down for longer than the hint window, the lost writes match a saved baseline', () => {
   const host = 'vashi';
   const interventions = [
     { kind: 'crash', at: 12_000_000, host },
@@ -26,7 +26,7 @@ test('the lost writes match a saved baseline when a replica is down for longer t
 'concurrent-lww': 114, sum: 14_716_622_456 });
 });
 
-test('the lost writes match recorded values under a partition, a crash and clock skew', () => {
+test('under a partition, a crash and clock skew, the counts of lost writes match a saved baseline', () => {
   const host = 'delhi-2';
   const interventions = [
     { kind: 'skew', at: 9_000_000, host: 'mumbai-1', offset: 400_000 },

@@ -44,7 +44,7 @@ describe.each(['half-done-write', 'unknown-write-surfaces'])('the saved quorum r
     expect(Number(read) + Number(write)).toBeGreaterThan(hosts.length);
   });
 
-  test('violates linearizability: a read of the new balance precedes a read of the old', () => {
+  test('violates linearizability: one read returns the new balance, and a later read returns the old one', () => {
     const { verdict, violations } = simulated(run).measures();
     expect(verdict).toBe('violated');
     expect(violations.map(({ kind }) => kind)).toEqual(['backwards']);
@@ -58,7 +58,7 @@ describe.each(['half-done-write', 'unknown-write-surfaces'])('the saved quorum r
   });
 });
 
-test('partially replicated write: the violation is caused by replication lag, not a partition', () => {
+test('when a write is only partially replicated, the violation is attributed to replication lag, not a partition', () => {
   const simulation = simulated(saved('half-done-write'));
   expect(outcomes(simulation)).toEqual([
     ['meera', 'ok', 600],
@@ -73,7 +73,7 @@ test('partially replicated write: the violation is caused by replication lag, no
   expect(simulation.measures().violations[0]!.cause.kind).toBe('lag');
 });
 
-test('write of unknown outcome: a timed-out write is invisible, then visible, then invisible again', () => {
+test('to readers, a write that timed out is first invisible, then visible, then invisible again', () => {
   const simulation = simulated(saved('unknown-write-surfaces'));
   expect(outcomes(simulation)).toEqual([
     ['meera', 'unknown', undefined],
@@ -95,7 +95,7 @@ describe('the text that explains a linearizability violation', () => {
     });
   });
 
-  test('explains a stale read that follows a read which saw an unacknowledged payment', () => {
+  test('explains a stale read that came after another read had seen an unacknowledged payment', () => {
     expect(explanationOf('unknown-write-surfaces')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later Nariman Point’s till saw the older ₹600.',
       cause:

@@ -48,7 +48,7 @@ test('swapping the two version vectors passed to `compare` mirrors its result', 
   });
 });
 
-test('an advanced version vector is later than the original and concurrent with another replica’s advance', () => {
+test('advancing a version vector makes it later than the original, and concurrent with a copy that another replica advanced', () => {
   forAll(vector, fc.nat(3), (from, replica) => {
     const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
     expect(compare(next, from)).toBe('after');

@@ -75,16 +75,14 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       });
 
       const { sent, died } = messagesOf(columns, meters.samples);
-      // Each chart column shows messages per second. Summed over the complete columns and multiplied by the seconds per
-      // column, these rates must equal the simulation's message totals.
+      // Each chart column is a rate in messages/s. Summed over time, the rates must equal the simulation's totals.
       const whole = Math.floor(now / columns.step);
       const until = simulated(crowd(mode), whole * columns.step);
       const seconds = columns.step / SECOND;
       const total = (rates: readonly (number | null)[]): number =>
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
       const { messages } = until;
-      // Messages sent at time 0 are counted in the chart's first column, so expect 0 when no column is complete yet
-      // (`whole === 0`).
+      // The chart's first column includes messages sent at time 0, so expect 0 until that column is complete.
       expect([total(sent), total(died)]).toEqual(
         whole === 0 ? [0, 0] : [messages.sent, messages.lost],
       );
@@ -139,7 +137,7 @@ test('the chart shades a fault’s interval exactly while a fault of that kind i
   });
 });
 
-test('a chart’s shaded band for a paused host ends when it crashes, and the band for clock skew ends when the clock is reset', () => {
+test('in a chart, a host’s “paused” band ends when the host crashes, and its clock skew band ends when the clock is reset', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,

@@ -17,12 +17,15 @@ test.each([
   { processes: 4, operations: 12, lies: 4 },
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
-])('flags the same first non-linearizable prefix as the oracle, with %o @prove', (shape) => {
-  forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
-    const events = historyFrom(ns, shape);
-    expect(flaggedAt(events)).toBe(firstBad(events));
-  });
-});
+])(
+  'with the history settings %o, the checker flags the same first non-linearizable prefix as the oracle @prove',
+  (shape) => {
+    forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
+      const events = historyFrom(ns, shape);
+      expect(flaggedAt(events)).toBe(firstBad(events));
+    });
+  },
+);
 
 // A witness is the set of operations that proves a violation. The checker discards old updates that a witness may need,
 // so these histories are either short or free of updates.
@@ -30,7 +33,7 @@ test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
 ])(
-  'the operations reported as a violation’s witness are non-linearizable on their own, for random histories with %o',
+  'in random histories with %o, the operations reported as a violation’s witness are non-linearizable on their own',
   (shape) => {
     let found = 0;
     forAll(3000, numbers, (ns) => {
@@ -142,7 +145,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('after a violation, the checker does not take the register’s new value from an operation that was already pending', () => {
+test('after a violation, the checker does not infer the register’s current value from an operation that was already pending', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -150,17 +153,15 @@ test('after a violation, the checker does not take the register’s new value fr
   expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
   expect(told.run(3, 'read', 2)).toBeUndefined();
-  // after a violation, the checker does not assume which conflicting version is current from an operation that
-  // overlapped it
+  // After a violation, an operation that overlapped it must not decide which conflicting version is current.
   expect(told.ok(11, 'update', 1)).toBeUndefined();
   expect(told.run(4, 'read', 11)).toBeUndefined();
   expect(told.run(5, 'read', 2)).toBe('stale');
 });
 
-test('rejects a read of a version overwritten so long ago that the checker has discarded it', () => {
+test('when a version was overwritten so long ago that the checker has discarded it, a read of it is still rejected', () => {
   const told = new CheckerDriver();
-  // Overwrite the key 3,000 times, so that the checker discards the early versions. The operation ids are consecutive,
-  // like those of one client in a real run.
+  // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
   // After a violation, the checker no longer knows the register's value. So it accepts a read of any one old version
@@ -183,8 +184,7 @@ test('a witness includes every update in the chain between the conflicting versi
   const told = new CheckerDriver();
   for (const id of [2, 3, 9]) told.invoke(id, 'update');
   told.run(1, 'update', 0);
-  // Operation 10 reads the version written by update 9. It runs after update 1 has completed and before update 4 is
-  // invoked.
+  // Operation 10 reads the version written by update 9, after update 1 completes and before update 4 is invoked.
   told.run(10, 'read', 9);
   told.ok(2, 'update', 1);
   told.ok(3, 'update', 2);
@@ -197,7 +197,7 @@ test.each([
   ['read', true, [1, 2, 3]],
   ['followed', false, [1, 3, 4]],
 ])(
-  'when a version that the checker has discarded is updated twice, the proof cites the operation that %s the first update',
+  'when two updates build on one discarded version, the proof cites the operation that %s the first update',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);

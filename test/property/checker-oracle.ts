@@ -78,10 +78,7 @@ interface Pending {
 type Kinds = readonly HistoryEvent['f'][];
 const MIXED: Kinds = ['read', 'read', 'write', 'update', 'update', 'cas'];
 
-/**
- * Decodes random numbers into a history of `processes` clients on one register. `lies` is the percent chance that
- * a reply reports a random version.
- */
+/** Turns random numbers into a single-register history. `lies` is the percent chance that a reply's version is random. */
 export function historyFrom(
   numbers: readonly number[],
   { processes = 3, operations = 9, lies = 8, kinds = MIXED } = {},

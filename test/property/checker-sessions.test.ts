@@ -74,7 +74,7 @@ test('a session guarantee’s verdict goes from unknown to ok after one checkabl
 });
 
 describe('session guarantee violations', () => {
-  test('read your writes is violated if a client reads the balance from before its own acknowledged payment', () => {
+  test('read-your-writes is violated if a client reads the balance from before its own acknowledged payment', () => {
     const driver = new SessionDriver();
     const paid = driver.update(0, 'wallet', INITIAL);
     const blame = driver.read(0, 'wallet', INITIAL);
@@ -86,7 +86,7 @@ describe('session guarantee violations', () => {
     expect(status).toMatchObject({ verdict: 'violated', violations: 1, first: driver.found[0] });
   });
 
-  test('monotonic reads: a client reads a payment, then the balance before it', () => {
+  test('monotonic reads is violated when a client reads the balance after a payment, and then the older balance', () => {
     const driver = new SessionDriver();
     const paid = driver.update(0, 'wallet', INITIAL);
     driver.read(1, 'wallet', paid);
@@ -96,7 +96,7 @@ describe('session guarantee violations', () => {
     ]);
   });
 
-  test('monotonic writes: a client sees another’s second write but not its first', () => {
+  test('monotonic writes is violated when a client sees another client’s second write but not its first', () => {
     const driver = new SessionDriver();
     const first = driver.update(0, 'wallet', INITIAL);
     const second = driver.update(0, 'shop', INITIAL);
@@ -109,7 +109,7 @@ describe('session guarantee violations', () => {
     expect(driver.kinds).toEqual(['monotonic-writes']);
   });
 
-  test('writes follow reads: a client sees a reply but not the question that its writer had read', () => {
+  test('“writes follow reads” is violated when a client sees a reply but not the question that the reply’s writer had read', () => {
     const driver = new SessionDriver();
     const question = driver.update(0, 'wallet', INITIAL);
     driver.read(1, 'wallet', question);
@@ -122,7 +122,7 @@ describe('session guarantee violations', () => {
     expect(driver.kinds).toEqual(['writes-follow-reads']);
   });
 
-  test('updates and declined updates are also checked as reads', () => {
+  test('the version that an update saw is checked like a read, even if the update was declined', () => {
     const driver = new SessionDriver();
     const paid = driver.update(0, 'wallet', INITIAL);
     driver.update(0, 'wallet', INITIAL);
@@ -136,8 +136,7 @@ describe('session guarantee violations', () => {
   test('dependencies between clients are checked only for the first 32 clients', () => {
     const kinds = [31, 32].map((client) => {
       const driver = new SessionDriver();
-      // First read a version that was written before checking began, so that the checker does not know its
-      // dependencies.
+      // First read a version written before checking began, whose dependencies the checker does not know.
       driver.read(client, 'shop', operationId(0, 9));
       driver.update(0, 'wallet', INITIAL);
       driver.read(client, 'shop', driver.update(0, 'shop', INITIAL));
@@ -149,7 +148,7 @@ describe('session guarantee violations', () => {
 });
 
 describe('histories that session guarantees allow', () => {
-  test('a client need not see its own unknown or failed write', () => {
+  test('a client need not see its own write if that write failed or has an unknown outcome', () => {
     const driver = new SessionDriver();
     driver.update(0, 'wallet', INITIAL, 'unknown');
     driver.update(0, 'wallet', INITIAL, 'failed');
@@ -188,7 +187,7 @@ describe('histories that session guarantees allow', () => {
     }
   });
 
-  test('a version that is read before its write completes still counts in later monotonic-reads checks', () => {
+  test('if a version is read before its write completes, it still counts in later checks of monotonic reads', () => {
     const driver = new SessionDriver();
     const slow = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } });
     const next = driver.update(1, 'wallet', slow);
@@ -319,7 +318,7 @@ test.each([
   ['answers alone', false],
   ['the servers’ order', true],
 ] as const)(
-  'when it orders versions by %s, the session checker finds the same violations as the reference implementation @prove',
+  'when versions are ordered by %s, the session checker finds the same violations as the reference implementation @prove',
   (_, ordered) => {
     const seen = new Set<string>();
     forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {

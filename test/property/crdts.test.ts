@@ -209,7 +209,7 @@ const writing = (words: string) =>
 const confirmed = (words: string) =>
   ({ id: 1, change: writing(words), outcome: 'ok', from: 0, to: 1 }) as const;
 
-test('a text holds 500 characters including tombstones, and rejects an overflowing insert entirely', () => {
+test('a text CRDT holds at most 500 characters including tombstones, and rejects the whole of an insert that would overflow', () => {
   const { change, initial } = KINDS.text;
   const full = change(initial(0), writing('é'.repeat(499)), { replica: 0 })!;
   expect(change(full, writing('ab'), { replica: 0 })).toBeNull();
@@ -236,7 +236,7 @@ describe('counting acknowledged characters missing from a text', () => {
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('gives zero once all replicas are merged, and for one replica at most the characters typed at the others', () => {
+  test('the count is 0 once all replicas are merged; at a single replica it is at most the number of characters typed elsewhere', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
     forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {

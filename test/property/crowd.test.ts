@@ -32,7 +32,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
     ['mumbai-island-cut', 'cp', '761613a39bf2d516'],
     ['mumbai-island-cut', 'ap', '309bfe3b9e9bb047'],
   ] as const)(
-    'the scenario %s in mode %s still gives its recorded trace hash when there are no background clients @prove',
+    'with no background clients, the scenario %s in mode %s still gives its recorded trace hash @prove',
     (name, mode, hash) => {
       const simulation = simulated(crowded(0, { scenario: name, mode }), 60_000_000);
       expect(simulation.traceHash()).toBe(hash);
@@ -54,8 +54,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
       const [alone, among] = [randomDraws(0), randomDraws(12)];
       expect(among.size).toBeGreaterThan(alone.size * 1.5);
       for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
-      // Each key identifies one random draw. These are the latency draws for the access links of clients 0 and 1; they
-      // must still occur when background clients are added.
+      // These keys identify the latency draws for the access links of clients 0 and 1. A crowd must not remove any.
       const access = [...alone.keys()].filter((key) => /^access [01] /.test(key));
       expect(access.length).toBeGreaterThanOrEqual(4);
       expect(access.filter((key) => !among.has(key))).toEqual([]);
@@ -161,7 +160,7 @@ describe('validation of the `crowd` (background client) settings', () => {
     ]);
   });
 
-  test('rejects a workload whose weights do not match its keys', () => {
+  test('rejects a workload that does not give one weight for each of its keys', () => {
     const scenario = structuredClone(builtIn('mumbai-island-cut')!);
     scenario.clients[0]!.workload!.weights = [1];
     const parsed = parseScenario(scenario);

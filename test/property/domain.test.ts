@@ -48,14 +48,14 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // `worst` is the read whose total is furthest from the expected one, and the earliest such read on a tie. The read
-    // `missing` omits an account but has the right total, so it does not count as worst.
+    // `worst` is the earliest of the reads whose total is furthest from the expected total. The read `missing` omits an
+    // account, but its total is right.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
   });
 
-  test('detects a missing account, and a negative balance unless allowed', () => {
+  test('the check detects a missing account, and also a negative balance unless overdrafts are allowed', () => {
     const owing = operationsFrom(...didRead(1, { a: -10, b: 60, c: 50 }));
     expect(judgeBank(init, owing).first).toMatchObject({
       kind: 'negative',
@@ -79,14 +79,13 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     expect(judgeBank(init, later).verdict).toBe('ok');
   });
 
-  test('a read of a wrong total after 10,000 transfers is reported as a violation, without blaming any transfer', () => {
+  test('when a read finds a wrong total after 10,000 transfers, a violation is reported without blaming any transfer', () => {
     const transfers = Array.from({ length: 10_000 }, (_, i) =>
       done(1, 'transfer', i % 2 ? move('a', 'b', 10) : move('b', 'a', 10)),
     );
     const off = operationsFrom(...transfers.flat(), ...didRead(2, { a: 50, b: 50, c: 1 }));
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
-    // Even with only 40 transfers, `blame` stays empty: there are too many subsets to search for the half-applied
-    // transfers that would explain the total.
+    // Even 40 transfers have too many subsets to search for the half-applied ones, so `blame` stays empty.
     const few = operationsFrom(...transfers.slice(0, 40).flat(), ...didRead(2, { ...init, c: 1 }));
     expect(judgeBank(init, few)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
   });
@@ -106,7 +105,7 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     ).toEqual([3]);
   });
 
-  test('a violation blames at least one transfer, and no more than the number of half-applied transfers', () => {
+  test('a violation blames at least one transfer, but never more transfers than were half applied', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -138,7 +137,7 @@ describe('the bank invariant that the total of all accounts stays constant', () 
 });
 
 describe('grow-only set invariant', () => {
-  test('an acknowledged element missing from the final read is lost', () => {
+  test('an acknowledged element that is missing from the final read is reported as lost', () => {
     const judged = judgeSet(
       operationsFrom(
         ...done(1, 'add', 1),
@@ -163,7 +162,7 @@ describe('grow-only set invariant', () => {
     expect(judgeSet(seen).first).toMatchObject({ kind: 'lost', at: 2, blame: [1] });
   });
 
-  test('an added element is not lost if the only read that lacks it began before the add was acknowledged', () => {
+  test('when the only read that lacks an element began before its add was acknowledged, the element does not count as lost', () => {
     const operations = operationsFrom([2, 'invoke', 'read'], ...done(1, 'add', 1), [
       2,
       'ok',
@@ -189,7 +188,7 @@ describe('grow-only set invariant', () => {
     expect(judgeSet(taken)).toMatchObject({ verdict: 'unknown', neverRead: 0 });
   });
 
-  test('of two concurrent reads, the one invoked later decides whether an element is lost', () => {
+  test('when two reads are concurrent, the one invoked later decides whether an element counts as lost', () => {
     const add = done(1, 'add', 1);
     const late: Row = [2, 'ok', 'read', []];
     const slow = operationsFrom(...add, [2, 'invoke', 'read'], ...didRead(3, [1]), late);
@@ -217,7 +216,7 @@ describe('checking reads of a counter against its adds', () => {
     expect(judgeCounter(0, many).first).toMatchObject({ found: 6, expected: 5 });
   });
 
-  test('a read is valid only if the increments that it includes add up to some subset of the pending adds', () => {
+  test('a read is valid only if the value that it returns can be reached by applying some subset of the pending adds', () => {
     const open: Row[] = [
       [1, 'invoke', 'add', 5],
       [2, 'invoke', 'add', 10],
@@ -238,7 +237,7 @@ describe('checking reads of a counter against its adds', () => {
     expect([-5000, -1000, 1000, 5000].map(expected)).toEqual([-1996, undefined, undefined, 1282]);
   });
 
-  test('failed adds do not count, and negative adds do', () => {
+  test('a failed add does not change the expected value, but an add of a negative amount does', () => {
     const failed = operationsFrom([1, 'invoke', 'add', 5], [1, 'fail', 'add'], ...didRead(2, 5));
     expect(judgeCounter(0, failed).verdict).toBe('violated');
     const less = operationsFrom(...done(1, 'add', -2), ...didRead(2, 5));
@@ -247,7 +246,7 @@ describe('checking reads of a counter against its adds', () => {
   });
 });
 
-test('detects an id that was generated twice', () => {
+test('the unique-id check detects an id that was generated twice', () => {
   const operations = operationsFrom(
     ...done(1, 'generate', null, 'n1-1'),
     ...done(2, 'generate', null, 'n2-1'),
@@ -259,8 +258,7 @@ test('detects an id that was generated twice', () => {
     first: { at: 2, blame: [0], of: '"n1-1"', found: 2, expected: 1 },
   });
   expect(judgeUniqueIds(operations.slice(0, 2)).verdict).toBe('ok');
-  // Two more cases follow. Failed requests produce no id, so there is nothing to check. And of two concurrent requests
-  // that return the same id, the one that completes second is reported.
+  // Failed requests yield no id to check. If two concurrent requests return the same id, the later reply is blamed.
   const refused: Row[] = [
     [1, 'invoke', 'generate'],
     [1, 'fail', 'generate'],

@@ -78,7 +78,7 @@ test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
   },
 );
 
-test('an invalid draft round-trips through a file but has no share link', async () => {
+test('an invalid scenario draft can be saved to a file and read back, but gets no share link', async () => {
   const emptied = withValue(smallDraft(), ['fibres', 0, 'latency', 'min'], Number.NaN);
   const unfinished = withValue(emptied, ['clients', 0, 'host'], 'nowhere');
   expect(await readDraft(new Blob([draftText(unfinished)]))).toEqual({
@@ -88,7 +88,7 @@ test('an invalid draft round-trips through a file but has no share link', async 
   expect(draftLink(unfinished)).toBe('');
 });
 
-test('a malformed scenario file is rejected with the offending field', async () => {
+test('a malformed scenario file is rejected with an error that names the offending field', async () => {
   const small = smallDraft();
   const bad: [unknown, string, string][] = [
     [
@@ -142,35 +142,38 @@ test('renaming a bank service updates its customers’ addresses @prove', () => 
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
 });
 
-test.each(SOUND)('a rename keeps the draft of $name valid and is reversible @prove', (scenario) => {
-  // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
-  const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
-  for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
-    for (const { id } of scenario[LISTS[what]].slice(0, most)) {
-      const next = renameEntity(scenario, what, id, 'another-name');
-      expect(problemsOf(next)).toEqual([]);
-      expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
+test.each(SOUND)(
+  'renaming an entity in a draft of the $name scenario keeps the draft valid, and can be reversed @prove',
+  (scenario) => {
+    // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
+    const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
+    for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
+      for (const { id } of scenario[LISTS[what]].slice(0, most)) {
+        const next = renameEntity(scenario, what, id, 'another-name');
+        expect(problemsOf(next)).toEqual([]);
+        expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
+      }
     }
-  }
-  const service = Object.keys(scenario.services)[0]!;
-  for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
-    // Keep the key's bank prefix (`bank:`) and rename only the part after it.
-    const name = key.replace(/[^:]*$/, 'purse');
-    const next = withWalletName(scenario, service, key, name);
+    const service = Object.keys(scenario.services)[0]!;
+    for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
+      // Keep the key's bank prefix (`bank:`) and rename only the part after it.
+      const name = key.replace(/[^:]*$/, 'purse');
+      const next = withWalletName(scenario, service, key, name);
+      expect(problemsOf(next)).toEqual([]);
+      expect(withWalletName(next, service, name, key)).toEqual(scenario);
+      // Removing a key is invalid only if a multi-step transaction refers to it. In 'migration', that is every key.
+      const isCalled =
+        scenario.name === 'migration' ||
+        JSON.stringify(scenario.services).includes(`"key":"${key}"`);
+      expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
+    }
+    const next = withServiceName(scenario, service, 'ledger');
     expect(problemsOf(next)).toEqual([]);
-    expect(withWalletName(next, service, name, key)).toEqual(scenario);
-    // Removing a key makes the scenario invalid only if a multi-step transaction refers to that key. The scenario
-    // 'migration' has a transaction that refers to every key.
-    const isCalled =
-      scenario.name === 'migration' || JSON.stringify(scenario.services).includes(`"key":"${key}"`);
-    expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
-  }
-  const next = withServiceName(scenario, service, 'ledger');
-  expect(problemsOf(next)).toEqual([]);
-  expect(withServiceName(next, 'ledger', service)).toEqual(scenario);
-});
+    expect(withServiceName(next, 'ledger', service)).toEqual(scenario);
+  },
+);
 
-test('removing a host or wallet from a service reassigns its clients @prove', () => {
+test('when a host or wallet is removed from a service, the clients that used it are reassigned @prove', () => {
   for (const scenario of SOUND) {
     const service = Object.keys(scenario.services)[0]!;
     const { hosts } = scenario.services[service]!;
@@ -225,8 +228,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
     [null, 1],
     [null, 4],
   ]);
-  // If the scenario has not been edited, `syncCutSides` must keep each partition's sides as the scenario declares them,
-  // even where they do not match the topology.
+  // Without edits, `syncCutSides` must keep each partition's declared sides, even if they do not match the topology.
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 

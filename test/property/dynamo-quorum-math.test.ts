@@ -70,7 +70,7 @@ describe.each([
   ['five copies', 5, 5],
   ['three copies on five replicas', 5, 3],
 ])('%s: plain reads and writes during a partition', (_, replicas, n) => {
-  test('succeed exactly where the quorum arithmetic predicts @prove', () => {
+  test('reads and writes succeed on exactly those sides that the quorum arithmetic predicts @prove', () => {
     const members = Array.from({ length: replicas }, (_replica, replica) => replica);
     const sides = [members.slice(0, 2), members.slice(2)];
     const joined = groups(...sides);

@@ -116,7 +116,7 @@ describe('grouping and describing the blocked (from, to) pairs of hosts', () => 
     });
   });
 
-  it('a set of pairs is classified as one pair, both directions, from a host, to a host or many', () => {
+  it('a set of blocked pairs is described as a single pair, a two-way block, all from one host, all to one host, or many', () => {
     const name = (host: string): string => host;
     expect(PAIR_SETS.map((pairs) => describeHostPairs(pairs, HOSTS, name).kind)).toEqual([
       'one',
@@ -167,8 +167,7 @@ it('the draggable storm (an area of packet loss) affects exactly the links withi
     const under = fibresUnder(layout, middle, radius);
     for (const { fibre, points } of layout.cables) {
       const nearest = Math.min(...points.map((point) => distance(point, middle)));
-      // `nearest` considers only sample points of the link's curve, which can come closer between them. So require a
-      // link to be unaffected only if it is 12 px beyond the radius.
+      // `nearest` checks only sample points, and the curve can come closer between them, so allow a 12 px margin.
       if (nearest <= radius) expect(under).toContain(fibre);
       if (nearest > radius + 12) expect(under).not.toContain(fibre);
     }

@@ -5,7 +5,10 @@ import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { operationId } from '../../src/engine/model.ts';
 import type { Operation, Reply } from '../../src/engine/model.ts';
 
-/** Fills in defaults: the client is its own process, uses place 0 and replica 0, and waits 1 ms. */
+/**
+ * Builds an invocation with defaults: `process` is the client, `place` and `replica` are 0, and the deadline is in 1
+ * ms.
+ */
 export const invocationOf = (
   given: Pick<OperationInvocation, 'id' | 'client' | 'op' | 'invokedAt'> &
     Partial<OperationInvocation>,

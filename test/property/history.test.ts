@@ -69,7 +69,7 @@ test('completing an operation in a cloned history does not affect the original',
   expect(before[0]?.outcome).toBeNull();
 });
 
-test('listeners receive the same events, in order, as are derived from the records', () => {
+test('listeners receive the same events as `eventsOf` derives from the history’s records, in the same order', () => {
   forAll(fc.array(fc.nat(1_000_000), { maxLength: 300 }), (ns) => {
     const recorded = historyOf(ns);
     const heard: HistoryEvent[] = [];

@@ -45,7 +45,7 @@ function eventLines(stage: KernelSetup, until = 10_000): string[] {
   return runKernel(until, stage).watcher.lines.filter((line) => !/started|send/.test(line));
 }
 
-test('a block drops messages on arrival, in one direction only, until it is lifted', () => {
+test('a `block` fault drops messages on arrival, in one direction only, until it is lifted', () => {
   const lines = eventLines({
     ...two([10, 50, 300], [pair('block', 120), pair('unblock', 200)]),
     acts: [sender(1, 10, 50, 300), sender(0, 50)],
@@ -62,7 +62,7 @@ test('a block drops messages on arrival, in one direction only, until it is lift
   ]);
 });
 
-test('a hold delays messages without loss and releases them in arrival order', () => {
+test('a `hold` fault delays messages without losing any, and releases them in arrival order', () => {
   const jitter: KernelSetup = {
     ...two([10, 20, 30, 400], [pair('hold', 5), pair('release', 300)]),
     fibres: [[0, 1, { kind: 'uniform', min: 50, max: 150 }]],

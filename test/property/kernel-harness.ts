@@ -104,10 +104,7 @@ export class LoggingObserver implements Observer {
   }
 }
 
-/**
- * Test clients that act only when the test tells them to. An `invoke` intervention with `act: { slot, id }` sends read
- * request `id` to the replica at index `slot`.
- */
+/** Passive test clients. An `invoke` intervention with `act: { slot, id }` sends read request `id` to replica `slot`. */
 export class ScriptedClients implements ClientPort {
   readonly lines: string[];
 

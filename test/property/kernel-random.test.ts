@@ -43,7 +43,7 @@ test('ln and exp return exact values for edge cases', () => {
   expect(relative(exp(709.7), Math.exp(709.7))).toBeLessThan(1e-13);
 });
 
-test('ln and exp return pinned bit patterns in every JavaScript engine', () => {
+test('`ln` and `exp` return exactly the recorded bit patterns, so results are the same in every JavaScript engine', () => {
   const values = [
     ln(2),
     ln(10),
@@ -144,7 +144,7 @@ const simple: fc.Arbitrary<Delay> = fc.oneof(
 );
 const unit = fc.nat(2 ** 32 - 1).map((x) => x / 2 ** 32);
 
-test('a sampled delay is a whole number of microseconds and monotonic in the draw', () => {
+test('a sampled delay is a whole number of microseconds, and never decreases as the random draw grows', () => {
   forAll(simple, unit, unit, (delay, a, b) => {
     const [low, high] = [sampleDelay(delay, Math.min(a, b)), sampleDelay(delay, Math.max(a, b))];
     expect(Number.isSafeInteger(low) && low >= 0).toBe(true);
@@ -170,7 +170,7 @@ test('a delay’s sample mean matches the expected value used for routing', () =
   }
 });
 
-test('a mixture samples each part in proportion to its weight', () => {
+test('a mixture of delay distributions samples each component in proportion to its weight', () => {
   const delay: Delay = {
     kind: 'mixture',
     parts: [

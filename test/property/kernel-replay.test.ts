@@ -179,7 +179,7 @@ function recordDraws(stage: KernelSetup): Map<string, number> {
   return draws;
 }
 
-test('runs with the same seed get the same random value for each draw key, despite different traffic and faults', () => {
+test('with the same seed, each keyed random draw has the same value even if the traffic and faults differ', () => {
   const quiet: ReplicaScript = (state, input, out) => {
     // A variant of the `chatter` script that answers each ping twice.
     if (input.kind === 'deliver' && (input.message as ScriptedMessage).kind === 'ping') {
@@ -202,7 +202,7 @@ test('runs with the same seed get the same random value for each draw key, despi
   expect(common.filter((key) => first.get(key) === other.get(key)).length).toBeLessThan(3);
 });
 
-test('no two messages share a latency draw, however their causal chains branch and merge', () => {
+test('no two messages share the same random latency sample, however their causal chains branch and merge', () => {
   const keys: string[] = [];
   const recorder = ({ purpose, key }: RecordedDraw): void => {
     if (purpose === 'latency') keys.push(key.join(' '));

@@ -22,7 +22,7 @@ const eventLines = (
 /** Drops every message that enters the link between 500 µs and `until`. */
 const lossy = (until: number) => [loses(500, 0, true), loses(until, 0, false)];
 
-test('a lost message is retransmitted after a round trip plus 200 ms, with the timeout doubling', () => {
+test('a lost message is retransmitted after a round trip plus 200 ms, and that timeout doubles if it is lost again', () => {
   const acts = [sender(1, 1000), idle];
   const [sent, lost, ...rest] = eventLines({ acts, interventions: lossy(2000) });
   expect(sent).toBe('1000 0 sends m1000 to 1');
@@ -33,7 +33,7 @@ test('a lost message is retransmitted after a round trip plus 200 ms, with the t
   expect(twice[3]).toBe('608000 1 gets m1000 from 0');
 });
 
-test('later messages wait behind a lost one and trigger a fast retransmit', () => {
+test('messages sent after a lost one wait behind it, and trigger a fast retransmit', () => {
   const acts = [sender(1, 1000, 5000, 5500), sender(0, 5000)];
   const lost = eventLines({ acts, interventions: lossy(2000) }).filter(
     (line) => !line.includes('sends'),
@@ -41,8 +41,7 @@ test('later messages wait behind a lost one and trigger a fast retransmit', () =
   expect(lost.slice(1)).toEqual([
     // The message from 1 to 0 is not held up by the loss, because each direction is a separate connection.
     '6000 0 gets m5000 from 1',
-    // The message sent at 1000 µs was lost. The sender notices at 7000 µs, one round trip after its next message (5000
-    // µs), and resends it at once, so it arrives at 8000 µs.
+    // The first message was lost. The sender notices at 7000 µs, a round trip after the second, and resends it.
     '8000 1 gets m1000 from 0',
     '8000 1 gets m5000 from 0',
     '8000 1 gets m5500 from 0',
@@ -102,7 +101,7 @@ test('a crashed sender does not retransmit, even after a restart', () => {
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 
-test('a receiver’s crash drops the out-of-order message it had buffered, but an earlier lost one is still retransmitted', () => {
+test('when a receiver crashes, its buffered out-of-order message is dropped, but an earlier lost message is still resent', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), crash(6500, 1), restart(6600, 1)];
   const seen = eventLines({ acts, interventions });
@@ -141,8 +140,7 @@ test('a lost client request is retransmitted and answered', () => {
     interventions: [ask, ...lossy(2000)],
   });
   kernel.runUntil(1_000_000);
-  // The line begins with the time of the reply in µs. That time includes the 10 µs latency of the client's access link
-  // in each direction.
+  // The line begins with the reply time in µs, which includes 10 µs each way on the client's access link.
   expect(clients.lines.at(-1)).toBe('205040 0 hears ok  to 7');
 });
 

@@ -156,7 +156,7 @@ test('a crash loses unsynced journal records and the sends that were waiting for
   ]);
 });
 
-test('after a restart, sends do not wait for a record lost in the crash', () => {
+test('after a restart, outgoing messages do not wait for the disk sync of a journal record that was lost in the crash', () => {
   const act = at({
     100: (_state, _input, out) => out.persist(record('lost')),
     3000: (_state, _input, out) => out.send(1, record('free')),
@@ -167,7 +167,7 @@ test('after a restart, sends do not wait for a record lost in the crash', () => 
   );
 });
 
-test('whenever a replica crashes, the journal records that survive are exactly those whose disk sync had completed', () => {
+test('when a replica crashes, exactly the journal records that were synced to disk survive', () => {
   const instants = fc.uniqueArray(fc.integer({ min: 1, max: 5000 }), {
     minLength: 1,
     maxLength: 15,
@@ -197,7 +197,7 @@ test('whenever a replica crashes, the journal records that survive are exactly t
   });
 });
 
-test('a snapshot truncates the journal only once it is synced', () => {
+test('a snapshot truncates the journal only after the snapshot has been synced to disk', () => {
   const write =
     (...names: string[]): ReplicaScript =>
     (_state, _input, out) =>
@@ -259,7 +259,7 @@ test('a host crash takes down its replicas of every service', () => {
   ]);
 });
 
-test('a timer fires once at its latest deadline, and never if cancelled', () => {
+test('a timer fires once, at the deadline that was set last, and never fires if cancelled', () => {
   const change = fc.record({
     time: fc.integer({ min: 1, max: 500 }),
     timer: fc.constantFrom('election', 'beat', 'once/1'),
@@ -281,7 +281,7 @@ test('a timer fires once at its latest deadline, and never if cancelled', () => 
       } else at(Object.fromEntries(plan))(state, input, out);
     };
     startKernel({ acts: [act] }).kernel.runUntil(2000);
-    // Computes the expected firings. A script that changes a timer exactly at its deadline is skipped.
+    // Computes when the timers should fire. A generated case that changes a timer exactly at its deadline is skipped.
     const expected: string[] = [];
     let ambiguous = false;
     for (const timer of ['election', 'beat', 'once/1']) {
@@ -312,7 +312,7 @@ test('postponing a timer adds no event to the queue', () => {
   expect(timers.ring(1149, 0, [replica], queue)).toMatchObject({ name: 'election', firings: 1 });
 });
 
-test('timeouts are drawn across [min, max], independently per firing and per replica', () => {
+test('each timeout is drawn at random from [min, max], independently for each firing and each replica', () => {
   const act: ReplicaScript = (_state, _input, out) => out.setTimer('election', 150, 300);
   const { watcher } = runKernel(200_000, { acts: [act, act], hostSites: [0, 1] });
   const times = [0, 1].map((slot) =>
@@ -363,7 +363,7 @@ test('interventions run in list order, before other events of the same microseco
   ]);
 });
 
-test('intervening in the past or starting twice throws', () => {
+test('the kernel throws if an intervention is in the past, or if it is started twice', () => {
   const { kernel } = runKernel(100, { acts: [idle] });
   expect(() => kernel.intervene(crash(100, 0))).toThrow(RangeError);
   expect(() => kernel.start()).toThrow('started already');

@@ -28,10 +28,7 @@ const plans = fc.array(
   { minLength: 1, maxLength: 30 },
 );
 
-/**
- * Executes planned transactions on a strictly serializable store: each takes effect between its invocation and its
- * completion.
- */
+/** Runs the plans on a strictly serializable store: each takes effect between its invocation and its completion. */
 function execute(all: readonly Plan[]): RecordedTransaction[] {
   const lists = new Map<string, number[]>();
   const free = new Map<number, number>();
@@ -189,27 +186,30 @@ const ALSO: Readonly<Record<string, readonly string[]>> = {
   'lost-update': ['G2-item'],
 };
 
-test.each(PLANTED)('detects and names %s injected into a valid history', (name, holds, anomaly) => {
-  forAll(50, plans, (all) => {
-    const before = execute(all);
-    const from = 1 + Math.max(...before.map(({ call }) => call + 100));
-    const planted = anomaly.map((steps, i): RecordedTransaction => ({
-      at: before.length + i,
-      process: `planted ${i}`,
-      type: 'ok',
-      steps: stepsIn(steps),
-      call: from + i,
-      end: from + 100 + i,
-    }));
-    const found = judge([...before, ...planted]);
-    expect([found.anomalies.map((each) => each.name), found.holds]).toEqual([
-      [name, ...(ALSO[name] ?? [])],
-      holds,
-    ]);
-    const members = found.anomalies[0]!.operations;
-    expect(members.every((at) => at >= before.length)).toBe(true);
-  });
-});
+test.each(PLANTED)(
+  'detects and names the anomaly %s when it is injected into a valid history',
+  (name, holds, anomaly) => {
+    forAll(50, plans, (all) => {
+      const before = execute(all);
+      const from = 1 + Math.max(...before.map(({ call }) => call + 100));
+      const planted = anomaly.map((steps, i): RecordedTransaction => ({
+        at: before.length + i,
+        process: `planted ${i}`,
+        type: 'ok',
+        steps: stepsIn(steps),
+        call: from + i,
+        end: from + 100 + i,
+      }));
+      const found = judge([...before, ...planted]);
+      expect([found.anomalies.map((each) => each.name), found.holds]).toEqual([
+        [name, ...(ALSO[name] ?? [])],
+        holds,
+      ]);
+      const members = found.anomalies[0]!.operations;
+      expect(members.every((at) => at >= before.length)).toBe(true);
+    });
+  },
+);
 
 test('anomalies that need real-time or process order get the suffix -realtime or -process', () => {
   const write = { at: 0, type: 'ok', steps: [{ f: 'append', key: 'p', value: 1 }] } as const;

@@ -33,10 +33,9 @@ function played(planned: readonly Intervention[], settings: Run['settings'] = []
   return { balance: balances[0]!, causes: lost.map(({ cause }) => cause) };
 }
 
-test('the final balance reflects exactly the acknowledged payments not reported as lost @prove', () => {
+test('the final balance reflects exactly those acknowledged payments that were not reported as lost @prove', () => {
   const ids = (all: readonly { id: string }[]) => fc.constantFrom(...all.map(({ id }) => id));
-  // Cluster the times just after six whole seconds, so that several payments often fall within one partition and
-  // conflict with or build on each other.
+  // Cluster the times just after whole seconds, so that several payments often interact within one partition.
   const moment = fc
     .tuple(fc.integer({ min: 1, max: 6 }), fc.nat(30_000))
     .map(([second, later]) => second * SECOND + later);
@@ -96,7 +95,7 @@ test('a payment made during a partition is not lost when its client retries it t
   expect(played(planned, settings)).toEqual({ balance: 450, causes: [] });
 });
 
-test('a lost write is not attributed to a crash that did not erase it', () => {
+test('a lost write is not blamed on a crash unless the crash erased that write', () => {
   const planned = [
     cut(1 * SECOND, CUTS[0]!),
     pay(2 * SECOND, 'asha', 100),

@@ -66,10 +66,7 @@ test('without clock skew or an injected bug, no violation is attributed to eithe
   expect(violations).toBeGreaterThan(RUNS);
 }, 600_000);
 
-/**
- * An AP run with replication factor `n` and no read repair. `host` is down for 3 s starting at `at`, which is as long
- * as other replicas store hints for it (`hintWindow`).
- */
+/** An AP run with `n` replicas per key and no read repair. From `at`, `host` is down for the whole 3 s `hintWindow`. */
 function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
     { path: 'services.main.dynamo.n', value: n },
@@ -80,7 +77,7 @@ function oneCrash(n: number, seed: number, host: string, at: number): Run {
   return runOf({ scenario: 'mumbai-island-cut', mode: 'ap', settings, seed, interventions });
 }
 
-test('a lost write that only a fallback replica stored is blamed on a concurrent write, not on clock skew', () => {
+test('when only a fallback replica stored a lost write, the loss is blamed on a concurrent write, not on clock skew', () => {
   const simulation = simulated(oneCrash(4, 40_974, 'vashi', 7_133_673), 11 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 10_192_923);
   expect(lost).toMatchObject({ key: 'wallet-2', data: 19_728, cause: 'concurrent-lww' });
@@ -89,17 +86,16 @@ test('a lost write that only a fallback replica stored is blamed on a concurrent
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('a stale read of a hinted write is blamed on the crash of the replica that owns the key, not on clock skew', () => {
+test('when a read misses a write stored as a hint, the cause is the crash of the key’s owner, not clock skew', () => {
   const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
-  // Replica 3 owns the key and had crashed, which is why a fallback replica held the write. That crash is therefore the
-  // cause.
+  // The crash of replica 3, which owns the key, is the cause: it is why a fallback replica held the write.
   expect(found).toMatchObject({ kind: 'order', cause: { kind: 'crash', replica: 3 } });
   const [seen, missed] = found!.versions.map((version) => simulation.operation(version)!);
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);
 });
 
-test('a write rejected on arrival is reported as replaced by the concurrent write that beat it', () => {
+test('when a write is rejected on arrival, it is reported as replaced by the concurrent write that beat it', () => {
   const simulation = simulated(oneCrash(2, 1, 'andheri', 24_884_552), 29 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 28_344_940);
   expect(lost).toMatchObject({ data: 19_955, cause: 'concurrent-lww' });

@@ -55,7 +55,6 @@ interface MutableView extends ReplicaView {
   state: object | undefined;
 }
 
-/** Sites 0 - 1 - 2 in a row: link 0 joins 0 and 1, link 1 joins 1 and 2. */
 const WORLD: World = {
   sites: 3,
   fibres: [
@@ -141,7 +140,7 @@ export class MeasureHarness {
     this.history.complete(id, ++this.now, { outcome: 'ok', answeredBy: [], ...reply });
   }
 
-  /** Runs a payment on the client's own replica only. `stamp` is that replica's clock. */
+  /** Runs a payment on the client's own replica only. `stamp` is the time on that replica's clock. */
   pay(client: number, stamp = this.now): VersionId {
     return this.put(client, { f: 'update', key: KEY, change: { kind: 'pay', amount: 1 } }, stamp);
   }

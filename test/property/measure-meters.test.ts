@@ -34,10 +34,7 @@ test('incremental quantiles match those of a sorted array, even after cloning', 
   });
 });
 
-/**
- * An independent observer for checking the availability metrics. It records which requests reached a replica, and
- * whether that replica could reach a majority.
- */
+/** Records independently which requests reached a replica, and whether that replica could reach a majority. */
 class Witness implements Observer {
   readonly received = new Map<OperationId, boolean>();
   serving = 0;
@@ -188,7 +185,7 @@ test('a partition causes divergence and pending hints, and the hints drain after
 });
 
 test.each(['cp', 'ap'] as const)(
-  '%s: each sample equals the metrics at its time, and sampling does not affect the run @prove',
+  'in %s mode, each sample equals the metrics at its time, and sampling does not affect the run @prove',
   (mode) => {
     const straight = watched(mode).simulation;
     straight.runUntil(41 * SECOND);

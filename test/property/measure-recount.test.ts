@@ -45,7 +45,7 @@ test('outcome counts and availability match a recount of the history', () => {
   });
 });
 
-test('latencies cover only ok operations, and quantiles split them correctly', () => {
+test('latency statistics count only successful operations, and each quantile splits those latencies correctly', () => {
   forAll(numbers, (ns) => {
     const records = recordsFrom(ns);
     const { read, write } = latencies(records);
@@ -117,7 +117,7 @@ test('verdict, violations and freshness match a recount of the history @prove', 
   expect(violated).toBeGreaterThan(100);
 });
 
-test('freshness covers the last ten seconds; the stale read count covers the whole run', () => {
+test('the share of fresh reads covers the last ten seconds, while the count of stale reads covers the whole run', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.check(1);
@@ -131,14 +131,13 @@ test('freshness covers the last ten seconds; the stale read count covers the who
   expect(harness.measures().staleReads).toBe(1);
 });
 
-test('total, sticky and majority availability each count only their qualifying requests', () => {
+test('total, sticky and majority availability each count only the requests that their definition covers', () => {
   const harness = new MeasureHarness();
   harness.pay(0);
   harness.cut(0);
   // This request's replica can reach only itself, so it does not count for majority availability.
   harness.pay(0);
-  // This request never reaches its replica, although the replica is up. No system could have answered it, so it counts
-  // towards none of the availability figures.
+  // This request never reaches its running replica. No system could answer it, so no availability figure counts it.
   const lost = harness.invoke(1, { f: 'read', key: 'wallet' });
   harness.complete(lost, { outcome: 'unknown' });
   harness.crash(2);

@@ -73,7 +73,7 @@ function recount(simulation: Simulation) {
   };
 }
 
-test('metrics match a recount of the history under random faults @prove', () => {
+test('under random faults, the metrics match values recomputed from the history @prove', () => {
   forAll(30, runs, (shape) => {
     const simulation = begin(shape);
     simulation.runUntil(9 * SECOND);
@@ -93,8 +93,7 @@ test('metrics match a recount of the history under random faults @prove', () => 
     expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
     for (const { cause } of measures.violations) {
       if (cause.kind !== 'cut') continue;
-      // A violation caused by a cut must name the links at fault: either the link that dropped a message (`fibre`), or
-      // the cut links that separate two replicas (`cut`).
+      // A violation caused by a cut must name the link that dropped a message, or else the separating cut links.
       const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
       expect(named.length).toBeGreaterThan(0);
       for (const fibre of named) expect(fibres[fibre]).toBeDefined();
@@ -119,10 +118,7 @@ test('reading the metrics mid-run or continuing from a clone does not change the
   });
 });
 
-/**
- * The versions from which `version` derives. If `sessions` is true, this includes the versions that its writer had seen
- * earlier in its session.
- */
+/** The versions that `version` derives from. If `sessions` is true, this includes those its writer had seen earlier. */
 function ancestors(
   version: number,
   records: readonly OperationRecord[],
@@ -166,8 +162,7 @@ test('after a heal, every acknowledged payment is either an ancestor of the fina
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // An acknowledged payment that the final version does not descend from must be listed as lost. Conversely, a
-        // payment that is listed as lost must not be counted in the final balance.
+        // A payment that is not an ancestor must be listed as lost, and a lost one must not count in the balance.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

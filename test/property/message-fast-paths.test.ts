@@ -26,7 +26,7 @@ test('message routes are the same whether they are computed on demand or when th
     return [...seen, simulation.traceHash()];
   };
   for (const run of RUNS) {
-    // A `recorder` of random draws forces every route to be planned eagerly.
+    // Passing a `recorder` of random draws forces every route to be computed when its message is sent.
     expect(flown(run, {})).toEqual(flown(run, { recorder: () => undefined }));
   }
 });

@@ -221,14 +221,17 @@ const all = await Promise.all(
 const of = (id: Language) => all.find(([language]) => language === id)?.[1] ?? [];
 
 describe('the translation catalogues', () => {
-  it.each(all)('%s has exactly the keys and value types of English', (_, messages) => {
-    const shape = messages.map(([path, kind]) => `${path}: ${kind}`).toSorted();
-    expect(shape).toEqual(
-      of('en')
-        .map(([path, kind]) => `${path}: ${kind}`)
-        .toSorted(),
-    );
-  });
+  it.each(all)(
+    'the catalogue for %s has exactly the same keys and value types as the English one',
+    (_, messages) => {
+      const shape = messages.map(([path, kind]) => `${path}: ${kind}`).toSorted();
+      expect(shape).toEqual(
+        of('en')
+          .map(([path, kind]) => `${path}: ${kind}`)
+          .toSorted(),
+      );
+    },
+  );
 
   it.each(all)(
     'every message in the language %s renders as non-empty text with all its parameters filled in',
@@ -240,14 +243,17 @@ describe('the translation catalogues', () => {
     },
   );
 
-  it.each(all)('%s uses Latin digits and the rupee sign only', (_, messages) => {
-    for (const [path, , text] of messages) {
-      expect(text, path).not.toMatch(/[०-९]/);
-      expect(text, path).not.toMatch(/\bRs\b|INR/);
-    }
-  });
+  it.each(all)(
+    'the %s catalogue uses only Latin digits, and writes rupees only as ₹',
+    (_, messages) => {
+      for (const [path, , text] of messages) {
+        expect(text, path).not.toMatch(/[०-९]/);
+        expect(text, path).not.toMatch(/\bRs\b|INR/);
+      }
+    },
+  );
 
-  it('Hindi uses Devanagari, and the word कट for a partition', () => {
+  it('the Hindi text is in Devanagari and calls a partition कट (“cut”)', () => {
     const text = of('hi')
       .map(([, , sentence]) => sentence)
       .join('\n');
@@ -298,7 +304,7 @@ describe('formatting of numbers, amounts and other values in UI text', () => {
     expect(rupees(-400)).toBe('-₹400');
   });
 
-  it('groups any amount without changing its digits', () => {
+  it('inserts digit-group separators into any amount without changing its digits', () => {
     forAll(fc.integer({ min: 0, max: 1e12 }), (amount) => {
       const text = count(amount);
       expect(Number(text.replaceAll(',', ''))).toBe(amount);
@@ -327,7 +333,7 @@ describe('formatting of numbers, amounts and other values in UI text', () => {
 });
 
 describe('the display names of places, clients and partition sides', () => {
-  it('come from the catalogue, fall back to the id, and ignore prototype properties', async () => {
+  it('a name comes from the translation catalogue or falls back to the id, even for an id such as `constructor`', async () => {
     const words = await loadWords('hi');
     expect(placeName(words, 'worli')).toBe('वर्ली');
     expect(placeName(words, 'pune')).toBe('pune');
@@ -339,7 +345,7 @@ describe('the display names of places, clients and partition sides', () => {
 });
 
 describe('validation error messages', () => {
-  it('include the field and parameters, even for an unknown kind', async () => {
+  it('a message includes the field and the parameters, even for an unknown kind of error', async () => {
     const problems = await loadProblems('en');
     const rendered = (kind: string, field: string, parameters = {}) =>
       problemText(problems, { kind, field, parameters });

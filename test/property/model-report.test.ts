@@ -19,7 +19,7 @@ const RUNS = process.env['PROVE'] ? 30_000 : 1500;
 const numbers = fc.array(fc.nat(10_000), { minLength: 40, maxLength: 160, size: 'max' });
 
 describe('the hierarchy of consistency models', () => {
-  test('classifies availability under partition as in Bailis et al. (HAT)', () => {
+  test('the models are classified by their availability under a partition as in Bailis et al., “Highly Available Transactions”', () => {
     const under = (availability: string) =>
       CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === availability);
     expect(under('unavailable')).toEqual(['linearizable', 'sequential', 'bounded-staleness']);
@@ -33,16 +33,15 @@ describe('the hierarchy of consistency models', () => {
     ]);
   });
 
-  test('read atomic includes session order, so a read that misses its own write violates it', () => {
-    // Client A writes x = 1 and then reads 0. Each transaction has one operation, so no read is fractured, and only the
-    // session order makes this a violation of read atomic.
+  test('a read that misses its own session’s write violates read atomic, because that model includes session order', () => {
+    // A writes x = 1, then reads 0. With one operation per transaction, only session order makes this a violation.
     const { rungs } = modelReportOfRecorded(litmus('A w x 1\n A r x 0'))!;
     expect(rungs['read-committed'].verdict).toBe('ok');
     expect(rungs['read-atomic'].verdict).toBe('violated');
     expect(rungs['read-your-writes'].verdict).toBe('violated');
   });
 
-  test('a weaker model is listed later and is at least as available as a stronger one', () => {
+  test('each model is listed after the models that are stronger, and is at least as available as they are', () => {
     const ranks = { unavailable: 0, sticky: 1, total: 2 };
     for (const model of CONSISTENCY_MODELS) {
       for (const weaker of WEAKER[model]) {

@@ -30,7 +30,7 @@ const network =
     return { sites, fibres, acts, interventions };
   };
 
-/** Line A - B - C over links 0 and 1 of 1000 µs each. A sends to C. */
+/** A line of sites A - B - C, joined by links 0 and 1 of 1000 µs each. A sends to C. */
 const line = network(3, [
   [0, 1, 1000],
   [1, 2, 1000],
@@ -83,8 +83,7 @@ test('cutting a link drops its in-flight messages at their current position', ()
   expect(fates(line([100], [cut(600, 0)]))).toEqual({ m100: '600 cut on 0 at 500' });
   expect(fates(line([100], [cut(101, 0)]))).toEqual({ m100: '101 cut on 0 at 1' });
   expect(fates(line([100], [cut(1099, 0)]))).toEqual({ m100: '1099 cut on 0 at 999' });
-  // A message counts as being on a link at the instant it enters, but not at the instant it leaves. At 1100 µs this one
-  // leaves link 0 and enters link 1.
+  // At 1100 µs the message leaves link 0 and enters link 1. At that instant it counts as being on link 1 only.
   expect(fates(line([100], [cut(1100, 1)]))).toEqual({ m100: '1100 cut on 1 at 0' });
   expect(fates(line([100], [cut(1100, 0)]))).toEqual({ m100: '2100 delivered over 0 1' });
 });
@@ -145,10 +144,7 @@ test('a cut that heals before detection never changes routing', () => {
   });
 });
 
-/**
- * A network in which link 0 leads from site A to B in 300 ms. From B, site C is reached either directly (link 1) or by
- * a detour through D (links 2 and 3).
- */
+/** Link 0 joins sites A and B (300 ms). B reaches C directly (link 1) or by a detour through D (links 2 and 3). */
 const detour = network(4, [
   [0, 1, 300_000],
   [1, 2, 1000],
@@ -200,8 +196,7 @@ test('each link drops messages at its loss rate, at uniformly random positions',
   const lost = (fibre: number): Flight[] =>
     watcher.flights.filter(({ death }) => death?.why === 'loss' && death.fibre === fibre);
   const [first, second] = [lost(0), lost(1)];
-  // Each link should drop 20 % of the messages that reach it, so the first drops about 400 of 2000. The tolerances (90
-  // and 85) are about five standard deviations.
+  // Each link drops 20 % of what reaches it: about 400 of 2000 at the first. Tolerances are about 5 sigma.
   expect(Math.abs(first.length - 400)).toBeLessThan(90);
   expect(Math.abs(second.length - (2000 - first.length) * 0.2)).toBeLessThan(85);
   const mean = first.reduce((sum, { death }) => sum + death!.where, 0) / first.length;
@@ -214,7 +209,7 @@ test('each link drops messages at its loss rate, at uniformly random positions',
   expect(kernel.flights(0)).toEqual([]);
 });
 
-test('a request to a remote replica and its reply cross the client’s access link and the links between sites', () => {
+test('when the replica is remote, a request and its reply cross both the client’s access link and the links between sites', () => {
   const answer: ReplicaScript = (_state, input, out) => {
     if (input.kind !== 'invoke') return;
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
@@ -248,7 +243,7 @@ test('a request to a remote replica and its reply cross the client’s access li
   ]);
 });
 
-test('a request to a crashed replica fails with replica-down', () => {
+test('a request to a crashed replica fails with the reason `replica-down`', () => {
   const { clients, watcher } = runKernel(10_000, {
     ...line([], []),
     clientSites: [0],

@@ -42,7 +42,7 @@ test('the per-operation table behaves like a Map, with independent clones', () =
   });
 });
 
-test('the hint store holds one hint per owner and write, oldest first', () => {
+test('the hint store holds one hint for each pair of owner and write, oldest first', () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), owner: fc.nat(1), id: idOf(1, 4) });
   forAll(50, fc.array(command, { maxLength: 40, size: 'max' }), (commands) => {
     const all = [{ hints: noHints(), model: [] as Hint[] }];
@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'session checks use only timestamps known at the time of a read: learning them %s the read gives the verdict %s',
+  'if the writes’ timestamps become known %s a read, the session check of that read gives the verdict %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -89,7 +89,7 @@ test.each([
   },
 );
 
-test('operationAt returns an operation’s state as of an earlier event', () => {
+test('`operationAt` returns an operation’s state as it was at an earlier point in the history', () => {
   const history = new History();
   const id = operationId(0, 0);
   const asked = { id, client: 0, process: 0, service: 'main', invokedAt: 5, deadline: 100 };
@@ -148,7 +148,7 @@ test('a replica reuses the cached result of applying a log entry only if the key
   expect(machine.versions(later)[0]!.stamp[0]).toBe(130);
 });
 
-test('the per-operation flags of a clone and its original are independent across storage chunks', () => {
+test('changing the per-operation flags of a clone or its original does not affect the other, in any storage chunk', () => {
   const marks = new OperationMarks();
   for (let i = 0; i < 5000; i++) marks.began();
   marks.add(0, 1);

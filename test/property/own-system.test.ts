@@ -35,7 +35,7 @@ const RUN = runIn(openText(FILE));
 const RECORD = recordIn(openText(FILE))!;
 const DRAFT = draftFromRun(RUN)!;
 
-test('the example case study file round-trips as a run file, a draft and a link', () => {
+test('the example case study file is unchanged by a round trip through a run file, a draft or a link', () => {
   expect(openText(FILE)).not.toHaveProperty('doubt');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
   expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
@@ -52,7 +52,7 @@ test('the case study data embedded in a scenario does not affect the simulation'
   expect(resolveScenario(RUN)).not.toHaveProperty('value.system');
 });
 
-test('a case study file with a built-in case study’s name is not treated as the built-in one', () => {
+test('a case study file is not treated as a built-in case study just because it has the same name', () => {
   const opened = openText(FILE.replace('"cricket"', '"trains"'));
   expect(recordIn(opened)?.text).toEqual(RECORD.text);
   expect(systemOf(runIn(opened).scenario)?.builtIn).toBeUndefined();
@@ -67,7 +67,7 @@ test('a saved run with invalid case study data is rejected, naming the field', (
   });
 });
 
-test('missing text falls back to another language in the case study file', () => {
+test('if a case study has no text in the requested language, its text in another language is used', () => {
   const texts = { hi: { name: 'स्कोर', about: 'क्या?' }, 'hi-Latn': { name: 'Score' } };
   expect(textIn(texts, 'en')).toEqual({ name: 'Score', about: 'क्या?' });
   expect(textIn(texts, 'hi')).toEqual(texts.hi);
@@ -101,7 +101,7 @@ test.each([
   },
 );
 
-test('a case study with too much text for a link is rejected, naming the size limit', () => {
+test('when a case study has too much text for a share link, it is rejected with an error that names the size limit', () => {
   const noise = (from: number): string =>
     Array.from({ length: 50 }, (_, i) =>
       Math.sin(from + i)
@@ -120,7 +120,7 @@ test.each([
   ['"stage.payed": "Done"', 'unused-text', 'stage.payed'],
   ['"stage.paid": "$payer paid $payeee"', 'unknown-name', '$payeee'],
 ])(
-  'a case study file with the faulty text entry %s opens with a warning that gives the entry’s line number',
+  'when a case study file has the faulty text entry %s, it opens with a warning that gives the entry’s line number',
   (entry, kind, name) => {
     const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
     const line = file.split('\n').indexOf(`${entry},`) + 1;
@@ -139,7 +139,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('the base scenario can be recovered from a run of one of its variants, even after the run is shared as a link', () => {
+test('the base scenario can be recovered from a variant’s run, even after that run is shared as a link', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

@@ -60,7 +60,7 @@ test('a repeated debit or credit changes nothing and gets the same reply', () =>
   fc.assert(property);
 });
 
-test('an undo cancels its debit or credit, whichever arrives first', () => {
+test('an undo cancels its debit or credit, whether it arrives before or after it', () => {
   const property = fc.property(postingPlans, fc.infiniteStream(fc.nat(1000)), (drawn, dice) => {
     const postings = postingsOf(drawn.map((plan) => ({ ...plan, undone: true })));
     const mixed = postings
@@ -88,7 +88,7 @@ test('an overdraft is declined, and so is its retry', () => {
   expect(account.told!(richer, 1, take)).toBe('insufficient');
 });
 
-test('a reserved debit applies at once, but a reserved credit only on settlement', () => {
+test('reserving a debit lowers the balance at once, but reserving a credit raises it only on settlement', () => {
   const hold = { id: 1, change: act('hold-to-take', { amount: 60 }) };
   const held = after([hold], start);
   expect(held.data).toBe(40);

@@ -1,7 +1,7 @@
 /** Independent reference linearizability checker: Wing & Gong search with Lowe's memoization. */
 import type { RecordedEvent, RecordedModel } from '../../src/engine/index.ts';
 
-/** A model's result and next state. Null means that the operation is refused, with no change. */
+/** An operation's result and the model's next state. Null means that the operation is refused and changes nothing. */
 type Reaction = readonly [answer: unknown, state: unknown] | null;
 type Table = Readonly<Record<string, unknown>>;
 
@@ -93,7 +93,7 @@ const same = (a: unknown, b: unknown): boolean =>
 const equal = (a: Uint32Array, b: Uint32Array): boolean => a.every((word, i) => word === b[i]);
 const READS: readonly string[] = ['read', 'get'];
 
-/** Returns the state after the operation, or undefined if the model contradicts its result. */
+/** Returns the state after the operation, or undefined if the operation's recorded result contradicts the model. */
 function after(model: PlainModel, state: unknown, operation: Operation): unknown {
   const { f, asked, answered, type } = operation;
   const reaction = react(model, state, f, asked);
@@ -104,7 +104,7 @@ function after(model: PlainModel, state: unknown, operation: Operation): unknown
   return hasResult && !same(reaction[0], answered) ? undefined : reaction[1];
 }
 
-/** Collects the operations, dropping incomplete reads and failed operations that say nothing about the state. */
+/** Collects the operations. Drops unfinished reads, and also failed operations that reveal nothing about the state. */
 function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Operation[] {
   const open = new Map<number | string, Operation>();
   const done: Operation[] = [];
@@ -116,8 +116,7 @@ function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Oper
     }
     const operation = open.get(process)!;
     open.delete(process);
-    // Jepsen's CAS-register model accepts a read of null in any state, so such a read constrains nothing and is
-    // dropped.
+    // Jepsen's CAS-register model accepts a read of null in any state, so drop such a read: it constrains nothing.
     const mute = model === 'cas-jepsen' && type === 'ok' && f === 'read' && value === null;
     const asserts = type === 'ok' ? !mute : model === 'cas-strict' && f === 'cas';
     if (type === 'info') done.push(operation);

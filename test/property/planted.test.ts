@@ -30,8 +30,7 @@ test('accepts a correct bank history and detects an injected wrong total', () =>
   forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
     const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
     const found = judged({ events });
-    // `broken` means that the history could not be checked at all. The only acceptable reason is that no read came
-    // early enough to infer the initial balances from.
+    // The history may be uncheckable (`broken`) only if no read came early enough to reveal the initial balances.
     if (found.kind === 'broken') {
       expect(found.problem.kind).toBe('no-beginning');
       return;

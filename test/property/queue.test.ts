@@ -22,7 +22,7 @@ function popNext(queue: EventQueue): { time: number; value: number } {
   return { time, value: queue.pop() };
 }
 
-test('events pop in stable time order, however far ahead they are scheduled', () => {
+test('events are popped in time order, with ties in insertion order, however far ahead they are scheduled', () => {
   forAll(script, (steps) => {
     const queue = new EventQueue();
     let waiting: { time: number; value: number }[] = [];
@@ -68,7 +68,7 @@ test('a cloned queue is independent and yields the same events', () => {
   });
 });
 
-test('ties stay in insertion order over millions of events, as in a reference heap @prove', () => {
+test('events with equal times stay in insertion order over millions of events, as in a reference heap @prove', () => {
   const queue = new EventQueue();
   const slow = new TinyQueue<{ time: number; value: number }>(
     [],
@@ -90,7 +90,7 @@ test('ties stay in insertion order over millions of events, as in a reference he
   expect(wrong).toBe(0);
 });
 
-test('an earlier event pushed after peeking at a distant one pops first', () => {
+test('after a peek at a far-future event, a newly pushed earlier event still pops first', () => {
   const queue = new EventQueue();
   queue.push(FAR, 1);
   expect(queue.nextTime()).toBe(FAR);

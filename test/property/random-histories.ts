@@ -4,7 +4,7 @@ import type { PlainModel } from './plain-search.ts';
 
 type Take = (below: number) => number;
 
-/** Draws an operation for a model, from few values so that operations conflict. */
+/** Draws a random operation for a data model. It uses only a few distinct values, so that operations conflict. */
 type Asks = (take: Take, fresh: number) => [string, unknown];
 const ASKS: Readonly<Record<PlainModel, Asks>> = {
   register: (take, fresh) => (take(2) ? ['read', null] : ['write', fresh]),
@@ -79,10 +79,7 @@ interface Pending {
 interface Shape {
   readonly processes?: number;
   readonly operations?: number;
-  /**
-   * The percentage of operations whose result is computed from a random earlier state instead of the current one, which
-   * may make the history non-linearizable.
-   */
+  /** The percentage of operations answered from a random earlier state, which may make the history non-linearizable. */
   readonly lies?: number;
   /** How many in 16 operations end with an unknown outcome. */
   readonly losses?: number;

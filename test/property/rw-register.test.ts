@@ -65,7 +65,7 @@ const LEVELS = [
   [() => false, true],
 ] as const;
 
-test('reports the strongest isolation level for which brute force finds an order @prove', () => {
+test('the checker reports the strongest isolation level for which a brute-force search finds a valid order @prove', () => {
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
   const found = new Set<number>();
   forAll(process.env['PROVE'] ? 30_000 : 3000, numbers, fc.boolean(), (ns, isUntimed) => {
@@ -99,8 +99,7 @@ test('the fast read/write-register check gives the same verdict as the general s
     const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
     const { call, end } = ends[which % ends.length]!;
     const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-    // Write the same value twice, then read it. The checker cannot tell which write the read saw, so it must use its
-    // general search.
+    // Write one value twice, then read it. The read could have seen either write, which forces the general search.
     const twice = ['w', 'w', 'r'].flatMap((f) =>
       (['invoke', 'ok'] as const).map((type): RecordedEvent => {
         return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };
@@ -130,7 +129,7 @@ test('a serializable history stays serializable when shuffled and checked withou
 });
 
 test.each(JUDGED_MODELS)(
-  '%s: when keys are retired and replaced over time, search steps grow linearly with the history @prove',
+  '%s: when old keys keep being replaced by new ones, the number of search steps grows linearly with the history @prove',
   (model) => {
     const [few, many] = [2000, 20_000].map((events) => {
       const history = historyOf(model, {

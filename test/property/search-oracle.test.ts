@@ -16,10 +16,7 @@ import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
 
-/**
- * The number of random histories to check for each model. Over all models, that is 7,000 in the full test run (PROVE)
- * and 700 otherwise.
- */
+/** Random histories per model. Over all models, that makes 7,000 in the full test run (PROVE) and 700 otherwise. */
 const RUNS = process.env['PROVE'] ? 500 : 50;
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
 const shapes = fc.record({
@@ -28,10 +25,7 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/**
- * Input from a past failure. It generates a register history with two violations. The earlier one can be found only
- * through an indirect ordering of operations.
- */
+/** Regression input for a history with two violations. Only an indirect order of operations reveals the first. */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -52,42 +46,41 @@ const judge = (history: RecordedHistory) =>
     ? judgeIsolation(history, { explained: false })
     : judgeLinearizable(history, { explained: false });
 
-test.each(MODELS)('%s: matches the oracle’s verdict on every prefix @prove', (model) => {
-  fc.assert(
-    fc.property(numbers, shapes, (ns, shape) => {
-      // The brute-force reference checker is slow for queues, whose contents can be in many orders. So give queue
-      // histories fewer operations.
-      const operations = model === 'queue' ? 9 : 12;
-      const history = recordedFrom(model, ns, { ...shape, operations });
-      const { events } = history;
-      let firstBad: number | null = null;
-      for (let end = 1; end <= events.length; end++) {
-        const prefix = { ...history, events: events.slice(0, end) };
-        const holds = isExplained(prefix);
-        if (!holds) firstBad ??= end - 1;
-        const judged = judge(prefix);
-        expect([end, judged.verdict, judged.firstBad]).toEqual([
-          end,
-          holds ? 'ok' : 'violated',
-          firstBad,
-        ]);
-      }
-      histories++;
-      if (firstBad !== null) violated++;
-    }),
-    { numRuns: RUNS, examples: [DATED_LATE] },
-  );
-});
+test.each(MODELS)(
+  'for the %s model, the checker agrees with the brute-force oracle on every prefix of a history @prove',
+  (model) => {
+    fc.assert(
+      fc.property(numbers, shapes, (ns, shape) => {
+        // Use fewer operations for queues, whose many possible orders slow down the brute-force checker.
+        const operations = model === 'queue' ? 9 : 12;
+        const history = recordedFrom(model, ns, { ...shape, operations });
+        const { events } = history;
+        let firstBad: number | null = null;
+        for (let end = 1; end <= events.length; end++) {
+          const prefix = { ...history, events: events.slice(0, end) };
+          const holds = isExplained(prefix);
+          if (!holds) firstBad ??= end - 1;
+          const judged = judge(prefix);
+          expect([end, judged.verdict, judged.firstBad]).toEqual([
+            end,
+            holds ? 'ok' : 'violated',
+            firstBad,
+          ]);
+        }
+        histories++;
+        if (firstBad !== null) violated++;
+      }),
+      { numRuns: RUNS, examples: [DATED_LATE] },
+    );
+  },
+);
 
 test('the random histories included both linearizable and violating ones @prove', () => {
   expect(violated).toBeGreaterThan(histories / 20);
   expect(violated).toBeLessThan(histories / 2);
 });
 
-/**
- * Builds a history that contains only `operations`. Mutex operations are rewritten as compare-and-set on a register
- * (free to held, and back), so that plain writes can be mixed in.
- */
+/** Builds a history of just `operations`. Mutex calls become compare-and-set, so that plain writes can be mixed in. */
 function alone(
   { model, init }: RecordedHistory,
   operations: readonly RecordedOperation[],
@@ -105,7 +98,7 @@ function alone(
 }
 
 test.each(MODELS.filter((model) => !isTransactional(model)))(
-  '%s: the operations reported as the witness of a violation are non-linearizable on their own, and none is redundant',
+  '%s: the operations that witness a violation are not linearizable by themselves, but are once any one is removed',
   (model) => {
     let proofs = 0;
     forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
@@ -128,7 +121,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
   },
 );
 
-test('a register’s counterexample is minimal: removing any read, or any write and its reads, makes it linearizable', () => {
+test('a counterexample for a register becomes linearizable if any read, or any write with its reads, is removed', () => {
   forAll(10 * RUNS, numbers, shapes, (ns, shape) => {
     const history = recordedFrom('register', ns, { ...shape, lies: 30 });
     const { firstBad, witness } = judgeLinearizable(history);
@@ -150,7 +143,7 @@ test('a register’s counterexample is minimal: removing any read, or any write 
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('a counterexample’s ordering edges hold in the history, and the results that it suggests instead would be valid', () => {
+test('a counterexample’s ordering edges hold in the history, and each alternative result that it suggests would be valid', () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
   forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {

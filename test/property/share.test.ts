@@ -202,18 +202,18 @@ describe('encoding and decoding a share link', () => {
     });
   });
 
-  test('uses only A-Z a-z 0-9 - _ after the version', () => {
+  test('an encoded link uses only the characters A-Z a-z 0-9 - _ after its version prefix', () => {
     expect(encoded(busy(7))).toMatch(/^1\.[A-Za-z0-9_-]+$/);
   });
 
-  test('decodes bare, after #, and inside a URL', () => {
+  test('a link’s fragment decodes on its own, after a `#`, and inside a full URL', () => {
     const fragment = encoded(busy(2));
     for (const text of [fragment, `#${fragment}`, `https://example.org/a/?b=1#${fragment}\n`]) {
       expect(decodeLink(text)).toEqual({ ok: true, value: busy(2) });
     }
   });
 
-  test('to a built-in scenario is at most 240 characters with 5 interventions, and 2,000 with 20', () => {
+  test('a link to a built-in scenario is at most 240 characters long with 5 interventions, and at most 2,000 with 20', () => {
     expect(encoded(busy(5)).length).toBeLessThanOrEqual(240);
     expect(encoded(busy(20)).length).toBeLessThanOrEqual(2000);
     const worst = fc.sample(fc.array(intervention, { minLength: 20, maxLength: 20 }), {
@@ -252,7 +252,7 @@ describe('encoding and decoding a share link', () => {
     expect(encoded({ ...busy(5), compare, branches }).length).toBeLessThanOrEqual(240);
   });
 
-  test('cannot be encoded with too many or invalid compared runs, or too long a title', () => {
+  test('encoding fails if the compared runs are too many or invalid, or if the title is too long', () => {
     const { run: first } = busy(2);
     const compare = Array<Run>(COMPARED_MAX + 1).fill(first);
     expect(encodeLink({ ...busy(2), compare })).toMatchObject({ problem: { field: 'compare' } });
@@ -265,7 +265,7 @@ describe('encoding and decoding a share link', () => {
     });
   });
 
-  test('cannot be encoded for an unknown scenario', () => {
+  test('encoding fails if the run names an unknown scenario', () => {
     const lost: Run = { ...busy(0).run, scenario: 'pune' };
     expect(encodeLink({ ...busy(0), run: lost })).toMatchObject({
       ok: false,
@@ -278,7 +278,7 @@ describe('links from earlier releases', () => {
   const folder = new URL('../links/', import.meta.url);
   const names = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
-  test('are covered by at least two fixture files', () =>
+  test('there are at least two fixture files of such earlier links', () =>
     expect(names.length).toBeGreaterThanOrEqual(2));
 
   test.each(names)('%s still decodes to its recorded content', (name) => {
@@ -292,10 +292,7 @@ describe('links from earlier releases', () => {
 
 describe('decoding a corrupt link never throws', () => {
   const wrap = (json: string): string => `1.${toBase64Url(deflateSync(Buffer.from(json)))}`;
-  /**
-   * Builds a share link that holds a small valid run, and puts `json` unchecked into the link's `branches` or `compare`
-   * field.
-   */
+  /** A share link with a small valid run, and with `json` put unchecked into its `branches` or `compare` field. */
   const other = (part: 'branches' | 'compare', json: string): string =>
     wrap(`[0,1,0,1,[5,1,0,0],0,1,0,0,${part === 'compare' ? `0,${json}` : json}]`);
   const COMPARED_SETTING = 'compare.0.services.main.red';
@@ -351,11 +348,14 @@ describe('decoding a corrupt link never throws', () => {
     [wrap('[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,[]]'), 'wrong-type', 'title'],
     [wrap(`[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,"${'x'.repeat(81)}"]`), 'too-large', 'title'],
     [wrap('[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,0,2]'), 'out-of-range', 'playing'],
-  ])('reports the problem kind and field for %s', (text, kind, field) => {
-    expect(decodeLink(text)).toMatchObject({ ok: false, problem: { kind, field } });
-  });
+  ])(
+    'for the corrupt link %s, the error gives the kind of problem and the field',
+    (text, kind, field) => {
+      expect(decodeLink(text)).toMatchObject({ ok: false, problem: { kind, field } });
+    },
+  );
 
-  test('rejects a compression bomb by its inflated size', () => {
+  test('rejects a compression bomb because its inflated size is too large', () => {
     const bomb = `1.${toBase64Url(deflateSync(new Uint8Array(11_000_000)))}`;
     expect(bomb.length).toBeLessThan(LINK_LENGTH_MAX);
     expect(decodeLink(bomb)).toMatchObject({ problem: { kind: 'too-large' } });

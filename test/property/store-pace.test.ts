@@ -15,7 +15,7 @@ const QUIET: Outlook = {
   nextUserMoment: null,
 };
 
-/** Plays `screenMs` in 16 ms frames. `at` gives the inputs for each playhead position. */
+/** Simulates `screenMs` of real time in 16 ms frames. `at` gives the inputs for each playhead position. */
 function play(
   pace: Pace,
   screenMs: number,
@@ -85,7 +85,7 @@ test('playback reaches the next known event within 2.5 s of wall-clock time', ()
   );
 });
 
-test('playback slows down before the next network hop of a user’s operation', () => {
+test('playback slows down before the next network hop of an operation that the user issued', () => {
   const moment = 1_200_000;
   const { pace, playhead } = play(STANDING, 1600, (now) => ({
     outlook: { ...QUIET, nextMoment: moment, nextUserMoment: now < moment ? moment : null },
@@ -119,13 +119,13 @@ test('lastChange finds the latest past cut or heal and ignores client operations
   expect(lastChange(acts, 5)).toBeNull();
 });
 
-test('idle gaps are fast-forwarded only without background traffic', () => {
+test('idle gaps are fast-forwarded only when there is no background traffic', () => {
   const far = { ...QUIET, nextMoment: 20_000_000 };
   expect(play(STANDING, 1000, () => ({ outlook: far })).pace.factor).toBeGreaterThan(4);
   expect(play(STANDING, 1000, () => ({ outlook: far, busy: true })).pace.factor).toBe(1);
 });
 
-test('a long client wait with no upcoming event plays at double speed, not in slow motion', () => {
+test('while a client waits a long time and no event is due, playback runs at double speed instead of in slow motion', () => {
   const outlook = { ...QUIET, userOperationOpen: true };
   expect(play(STANDING, 1000, () => ({ outlook, patient: true })).pace.factor).toBe(2);
 });

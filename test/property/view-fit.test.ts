@@ -30,10 +30,7 @@ const SIZES: [number, number, PresenterScale][] = [
   [426, 300, false],
 ];
 
-/**
- * The rectangles of the three controls that cover parts of the map: the legend button, the note that explains the value
- * labels, and the switch between maps.
- */
+/** The three controls that cover the map: the legend button, the note on value labels, and the map selector. */
 function overlaysOn(width: number, height: number): Rect[] {
   const [right, bottom] = [(w: number) => width - w, (h: number) => height - h];
   return width > 560
@@ -99,7 +96,7 @@ describe.each(VIEWPORTS)(
       expect(bare.map(({ host }) => host)).toEqual([]);
     });
 
-    test('each of 200 clients gets a marker nearest to its own site and not under a label', () => {
+    test('each of 200 clients gets a marker that is nearer to its own site than to any other, and not under a label', () => {
       const counts = new Map(hosts.map((host) => [host, Math.ceil(200 / hosts.length)]));
       const { spots } = crowdSpots(layout, counts, overlays);
       for (const [host, count] of counts) {
@@ -192,7 +189,7 @@ describe('message labels on the map', () => {
     expect(ids(namedAt(shown, [beat, dot(2, 'write', 'related')], 16, 3))).toEqual([2]);
   });
 
-  test('a label outlasts a short-lived message long enough to be read', () => {
+  test('the label of a short-lived message stays on screen long enough to be read', () => {
     const shown: NamesShown = new Map();
     namedAt(shown, [dot(1, 'read', 'related')], 0, 3);
     expect(ids(namedAt(shown, [], 300, 3))).toEqual([1]);

@@ -52,7 +52,7 @@ describe.each(VIEWPORTS)(
       })),
     );
 
-    test('each city has one value label in the viewport that covers no other label or node', () => {
+    test('each city has one value label, which lies inside the viewport and covers no other label or node', () => {
       expect(layout.signs.map(({ host }) => host)).toEqual(CITIES);
       for (const { rect, host } of layout.signs) {
         expect(rect.x).toBeGreaterThanOrEqual(0);
@@ -101,7 +101,7 @@ describe.each(VIEWPORTS)(
       if (height >= 300) expect(across(['mumbai-delhi'])).not.toBeNull();
     });
 
-    test('the midpoint of every link is far enough from other links to tap', () => {
+    test('the midpoint of every link is far enough from other links to be tapped', () => {
       for (const cable of layout.cables) {
         const middle = pointOnCable(cable, 500);
         for (const other of layout.cables) {

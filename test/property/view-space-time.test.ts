@@ -38,13 +38,13 @@ describe('the space-time diagram’s time axis', () => {
     });
   });
 
-  test('puts a tick at the start of a busy period if the round-numbered tick would be too near the edge', () => {
+  test('when a busy period’s round-numbered tick would be too near the edge, the tick is put at the period’s start instead', () => {
     const late = [{ from: 15_897_000, to: 16_020_000, width: 123_000 }];
     const { ticks } = timeScale(late, SPAN, { left: 100, right: 325, label: 70 });
     expect(ticks.map(({ time }) => time)).toEqual([15_897_000]);
   });
 
-  test('labels only idle gaps of 1 s or more, within bounds and without overlap', () => {
+  test('only idle gaps of 1 s or more get a label, and the labels stay within the axis and do not overlap', () => {
     const fold = fc.record({ at: fc.integer({ min: 60, max: 540 }), lasts: fc.nat(9_000_000) });
     forAll(fc.array(fold), fc.integer({ min: 10, max: 150 }), (found, wide) => {
       const folds = found
@@ -81,7 +81,7 @@ describe('a message line in the space-time diagram', () => {
   const slant = (change: Partial<MessagePath>, until = SPAN, cutY: number | null = null) =>
     slantOf({ ...path, ...change }, scale, [50, 150, cutY], until);
 
-  test('runs from the sender’s row to the receiver’s', () => {
+  test('runs from the sender’s row to the receiver’s row', () => {
     expect(slant({})).toEqual({ x1: 200, y1: 50, x2: 300, y2: 150, end: 'arrives' });
   });
 
@@ -90,13 +90,13 @@ describe('a message line in the space-time diagram', () => {
     expect(slant(flying, 150_000)).toMatchObject({ x2: 250, y2: 100, end: 'flies' });
   });
 
-  test('reaches the receiver at its arrival time, even if it is waiting or handled later', () => {
+  test('the line reaches the receiver at the message’s arrival time, even if the message then waits or is handled later', () => {
     const waiting = { fate: 'waiting', endedAt: Infinity } as const;
     expect(slant(waiting, 390_000)).toMatchObject({ x2: 300, y2: 150, end: 'waits' });
     expect(slant({ endedAt: 300_000 })).toMatchObject({ x2: 300, y2: 150, end: 'arrives' });
   });
 
-  test('ends where a dropped message was lost', () => {
+  test('the line of a dropped message ends where the message was lost', () => {
     const died = { fate: 'died', endedAt: 110_000 } as const;
     expect(slant(died, SPAN, 90)).toMatchObject({ y2: 90, end: 'dies' });
     expect(slant(died)).toMatchObject({ y2: 70, end: 'dies' });
@@ -105,7 +105,7 @@ describe('a message line in the space-time diagram', () => {
     expect(refused.y2).toBeLessThan(150);
   });
 
-  test('has a hit-test distance measured to its nearest point', () => {
+  test('the hit-test distance is measured to the nearest point on the line', () => {
     const line = slant({});
     expect(distanceTo(line, 250, 100)).toBeCloseTo(0);
     expect(distanceTo(line, 200, 20)).toBeCloseTo(30);
@@ -113,7 +113,7 @@ describe('a message line in the space-time diagram', () => {
   });
 });
 
-test('diagram rows are in order and spread out when there is more height', () => {
+test('the rows of the space-time diagram stay in order, and spread out when more height is available', () => {
   const kinds = ['person', 'copy', 'copy', 'copy', 'person'] as const;
   const [low, high] = [layoutDiagramRows(kinds, 15, 0, 0), layoutDiagramRows(kinds, 15, 600, 1)];
   for (const { rows, axis, height } of [low, high]) {

@@ -136,7 +136,7 @@ test('a drag cuts a link only if it crosses the link an odd number of times', ()
   );
 });
 
-test('a drag that ends within the pointer’s snap tolerance of a link cuts it', () => {
+test('a drag cuts a link if it ends within the pointer’s snap tolerance of that link', () => {
   forAll(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
     const { x, y, angle } = pointOnCable(cable, where);
     const away = (far: number): Point => ({
@@ -225,7 +225,7 @@ test('connected components match the transitive closure of the uncut links', () 
   });
 });
 
-test('the sides of a partition are shaded plain (the largest), striped or dotted', () => {
+test('the largest side of a partition is shaded plain, and the other sides are striped or dotted', () => {
   const layout = layoutFor([704, 660]);
   const patterns = (fibres: string[]): number[] =>
     defaultGroups(connectedComponents(HOSTS, layout.cables, new Set(fibres)), (host) => host).map(

@@ -54,10 +54,7 @@ const factor = fc.double({ min: 0.1, max: 10, noNaN: true });
 const anyView: fc.Arbitrary<MapViewTransform> = fc
   .tuple(fc.double({ min: 1.01, max: CLOSEST, noNaN: true }), spot)
   .map(([k, at]) => zoomedView(WHOLE, at, k));
-/**
- * Generates an index into `LAYOUTS` rather than the layout itself, so that a failing case does not print a whole
- * layout.
- */
+/** Generates an index into `LAYOUTS` rather than a layout, so that a failing case does not print a whole layout. */
 const anyLayoutIndex = fc.nat(LAYOUTS.length - 1);
 const layoutAt = (index: number): MapLayout => {
   const layout = LAYOUTS[index];
@@ -118,11 +115,11 @@ describe('the map’s zoom and pan transform', () => {
 });
 
 describe('the map layout after zooming', () => {
-  test('is the original object at scale 1', () => {
+  test('at zoom level 1, the unzoomed layout object itself is returned', () => {
     for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
 
-  test('scales nodes and links, while value labels and client markers keep their size and offset @prove', () => {
+  test('zooming scales the positions of nodes and links, while value labels and client markers keep their size and offset @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -237,7 +234,7 @@ describe('dragging across a zoomed map to cut links', () => {
 
 describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
-    'covers the same land and sites at any zoom: %s @prove',
+    'the shading covers the same land and sites at any zoom, for the cut through %s @prove',
     (...fibres) => {
       const cut = new Set(fibres);
       const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
@@ -295,7 +292,7 @@ describe('the labels of a partition’s sides on a zoomed map', () => {
     return one;
   };
 
-  test('keep their size and follow their sites while the view moves @prove', () => {
+  test('the labels keep their size and follow their sites while the view moves @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);
       const closer = zoomedLayout(whole, view);
@@ -321,7 +318,7 @@ describe('the labels of a partition’s sides on a zoomed map', () => {
     });
   });
 
-  test('end up inside the viewport without overlapping once the view stops moving @prove', () => {
+  test('once the view stops moving, the labels lie inside the viewport and do not overlap @prove', () => {
     const button = { x: 280, y: 500, width: 100, height: 44 };
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);
@@ -352,7 +349,7 @@ describe('the labels of a partition’s sides on a zoomed map', () => {
     });
   });
 
-  test('keep their original positions when the map is not zoomed', () => {
+  test('the labels keep their original positions when the map is not zoomed', () => {
     for (const { whole, plates } of plated) {
       expect(settledPlates(whole, plates, 'nariman-point', ['bkc'], [])).toEqual(plates);
     }
@@ -374,7 +371,7 @@ describe('keyboard focus on a zoomed map', () => {
     });
   });
 
-  test('anchors a focused link’s action button on the visible part of the link @prove', () => {
+  test('a focused link’s action button is anchored on the visible part of the link @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);

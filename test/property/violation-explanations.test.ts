@@ -129,7 +129,7 @@ test('for random histories, every statement in the explanation of a violation is
   expect(Math.min(...Object.values(told))).toBeGreaterThan(5);
 });
 
-test('every reads-from edge matches a version that the reader returned', () => {
+test('every reads-from edge starts at a version that the reading operation returned', () => {
   let edges = 0;
   for (let seed = 1; seed <= 60; seed++) {
     const ns = Array.from(
@@ -167,7 +167,7 @@ test('a violation is explained even if its witness names only the first and last
   for (const each of found) expect(explainViolation(each, recordOf).contradiction).not.toBeNull();
 });
 
-test('an explanation lists the operation that revealed the violation first', () => {
+test('an explanation begins with the operation that revealed the violation', () => {
   const explained = (records: readonly OperationRecord[]) => {
     const checker = new LinearizabilityChecker();
     const [violation] = eventsOf(records).flatMap((event) => checker.push(event) ?? []);
@@ -191,7 +191,7 @@ test('an explanation lists the operation that revealed the violation first', () 
   expect(explained(declined).contradiction).not.toBeNull();
 });
 
-test('of several cycles, the one through the given operation is chosen', () => {
+test('when there are several cycles, the explanation uses the one through the given operation', () => {
   const step = (from: number, to: number, why: Because['why']): Because => ({ from, to, why });
   const [past, old, seen] = [
     step(0, 1, 'real-time'),
@@ -205,11 +205,9 @@ test('of several cycles, the one through the given operation is chosen', () => {
   // Operation 9 is in no cycle: fall back to the cycle with the stale read.
   expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
   expect(contradictionOf([past, old], 0)).toBeNull();
-  // Operation 7 has an edge into a cycle but is not on one. It therefore gets the same fallback result as operation 9,
-  // which has no edges at all.
+  // Operation 7 leads into a cycle but is not on one, so it gets the same fallback as 9, which has no edges.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
-  // This cycle has two overwrite edges in a row (`old`, then `older`). The explanation must start from the first of
-  // them.
+  // This cycle has two overwrite edges in a row, `old` and then `older`. The explanation must start with `old`.
   const older = step(2, 0, 'overwrite');
   expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
 });

@@ -15,10 +15,7 @@ interface Open {
   saw: VersionId | null;
 }
 
-/**
- * Builds a history of a replicated store, using `numbers` as its random choices. `lies` is the chance, in percent, that
- * the store returns a randomly chosen version.
- */
+/** A replicated store's history, with `numbers` as random choices. `lies` % of its answers are a random version. */
 export function storeHistory(
   numbers: readonly number[],
   { clients = 3, copies = 2, operations = 10, lies = 3 } = {},

@@ -120,7 +120,7 @@ describe('a history that is not sequentially consistent, although no single depe
     }),
   );
 
-  test('is detected by search, with every transaction in the proof', () => {
+  test('the search detects the violation, and its proof includes every transaction', () => {
     const models = new WeakModels(transactions);
     expect(models.judge('causal').verdict).toBe('ok');
     expect(models.judge('causal-convergence').verdict).toBe('ok');
@@ -133,7 +133,7 @@ describe('a history that is not sequentially consistent, although no single depe
     expect(proof!.blame).toBe(transactions.length - 1);
   });
 
-  test('is reported with a non-minimal proof if minimizing would take too long @prove', () => {
+  test('the violation is reported with a non-minimal proof if minimizing it would take too long @prove', () => {
     const noise = Array.from({ length: 21 }, (_, i): WeakModelTransaction => {
       const access = { f: 'write', key: i < 3 ? 'x-go' : 'noise', value: 100 + i } as const;
       return { session: 100 + (i % 3), certain: true, accesses: [access] };
@@ -145,7 +145,7 @@ describe('a history that is not sequentially consistent, although no single depe
     expect(proof!.operations.length).toBeGreaterThan(transactions.length);
   });
 
-  test('gives the verdict unknown under a small search budget', () => {
+  test('the checker gives the verdict `unknown` if its search budget is small', () => {
     const judged = new WeakModels(transactions, 20).judge('sequential');
     expect(judged).toEqual({ verdict: 'unknown', why: 'budget', proof: null });
   });
@@ -166,7 +166,7 @@ test('the verdict is unknown if a read’s writer is ambiguous: its value was wr
   }
 });
 
-test('thousands of sessions on one key give the verdict unknown instead of exhausting memory', () => {
+test('a history with thousands of sessions on one key gets the verdict `unknown` instead of exhausting memory', () => {
   const sessions = Array.from({ length: 6000 }, (_, session): WeakModelTransaction => {
     return { session, certain: true, accesses: [{ f: 'write', key: 'x', value: session + 1 }] };
   });

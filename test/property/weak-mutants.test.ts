@@ -89,7 +89,7 @@ const cases = Object.entries(MUTANTS).flatMap(([name, [mutant, models]]) =>
 );
 
 test.each(cases)(
-  'the brute-force oracle exposes a faulty checker that %s, for the model %s',
+  'comparing with a brute-force search exposes a faulty checker (fault: %s; model: %s)',
   (_, model, mutant) => {
     const caught = histories.find(
       (records) => mutant(model, records) !== oracleHolds(model, transactionsOfRecords(records)),

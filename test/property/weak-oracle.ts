@@ -1,4 +1,4 @@
-/** Brute-force weak-model checks: tries every transaction order and every choice of unknown outcomes. */
+/** Checks weak consistency models by brute force: tries every transaction order and every choice of unknown outcomes. */
 import type { WeakModel } from '../../src/engine/checker/weak/models.ts';
 import type { Held, WeakModelTransaction } from '../../src/engine/checker/weak/transactions.ts';
 
@@ -29,10 +29,7 @@ function explained(
 ): boolean {
   const writes = (i: number, key: string): readonly Held[] =>
     all[i]!.accesses.filter((each) => each.f === 'write' && each.key === key).map((e) => e.value);
-  /**
-   * Maps each transaction to the [key, writer] pairs that it read from other transactions. The entry is null if one of
-   * the transaction's reads is impossible.
-   */
+  /** For each transaction, the [key, writer] pairs that it read from others, or null if it has an impossible read. */
   const reads = new Map(there.map((i) => [i, outside(i)]));
   function outside(by: number): readonly (readonly [key: string, from: number])[] | null {
     const own = new Map<string, Held>();
@@ -97,8 +94,7 @@ function explained(
         there,
         (a, b) => so(a, b) || wr(a, b),
         (reader, earlier) => {
-          // True if the consistency model requires the read number `nth` of transaction `reader` to see the writes of
-          // transaction `seen`.
+          // True if the model requires read number `nth` of transaction `reader` to see the writes of `seen`.
           const mustSee = (seen: number, nth: number): boolean => {
             if (model === 'causal-convergence') return co(seen, reader);
             if (model === 'read-atomic') return so(seen, reader) || wr(seen, reader);
@@ -126,10 +122,7 @@ function closure(nodes: readonly number[], order: Order): Order {
   return (a, b) => reached.get(a)!.has(b);
 }
 
-/**
- * True if some ordering of `nodes` respects `before` and passes `fits` at every node. `fits` receives a node and the
- * nodes placed before it, in order.
- */
+/** True if some ordering of `nodes` respects `before` and passes `fits`, which gets each node and its predecessors. */
 function someOrder(
   nodes: readonly number[],
   before: Order,

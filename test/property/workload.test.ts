@@ -119,7 +119,7 @@ test('the generated operations do not depend on the service’s replies', () => 
   expect(refused).toEqual(quick);
 });
 
-test('gaps, read share, keys and amounts follow the workload settings', () => {
+test('a client’s request intervals, fraction of reads, keys and amounts follow its workload settings', () => {
   const workload = { ...CROWD, start: 2_000_000, end: 400_000_000 };
   const harness = new ClientHarness([{ ...CLIENT, workload }], ok(10_000));
   const records = harness.runUntil(500_000_000);
@@ -143,7 +143,7 @@ test('gaps, read share, keys and amounts follow the workload settings', () => {
 
 // The reply after 450 ms is so late that the client has already begun its next operation.
 test.each([260_000, 450_000])(
-  'a reply after %i us misses the deadline, so the outcome is unknown',
+  'when a reply arrives after %i µs, it misses the deadline and the outcome is unknown',
   (after) => {
     const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(after));
     const records = harness.runUntil(3_000_000);
@@ -180,7 +180,7 @@ test('a definite failure is retried under the same id, as one operation', () => 
   expect(records[0]?.why).toBeUndefined();
 });
 
-test('when retries or time run out, the last failure is the outcome', () => {
+test('when a client runs out of retries or time, the operation’s outcome is its last failure', () => {
   const refusal = (after: number) => () => ({
     after,
     reply: { outcome: 'failed', why: 'no-quorum', answeredBy: [] } satisfies Reply,
@@ -227,7 +227,7 @@ test('a request cannot be reported as failed while an earlier attempt is unanswe
   expect(late.runUntil(1_000_000)).toMatchObject([{ outcome: 'ok', finishedAt: 115_000 }]);
 });
 
-test('a client with `follows` reads the key of each successful write by the followed client, after the configured delay', () => {
+test('when a client `follows` another, it reads each key that the other wrote successfully, after the configured delay', () => {
   const workload = { ...CROWD, readShare: 0.3, blind: true, removeShare: 0.25 };
   const answer = ({ op }: Request) => ({
     after: 10_000,
@@ -259,7 +259,7 @@ test('a client with `follows` reads the key of each successful write by the foll
   );
 });
 
-test('a busy client drops a new request, which still consumes an operation id', () => {
+test('a busy client drops a new request, and that request still uses up an operation id', () => {
   const harness = new ClientHarness([CLIENT], ok(100_000));
   const pay = { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } };
   harness.act(5, 0, pay);
@@ -299,7 +299,7 @@ test('a client has at most one operation in flight, under any requests and repli
   });
 });
 
-test('cloned clients are unaffected as the original continues', () => {
+test('a clone of the clients does not change when the original keeps running', () => {
   const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(50_000));
   harness.runUntil(2_000_000);
   const clone = harness.clients.clone();

@@ -124,43 +124,48 @@ describe.each(VIEWPORTS)(
       ['western suburbs', WEST],
       ['navi mumbai', NAVI],
       ['two cuts', [...ISLAND, ...NAVI]],
-    ])('partition labels and the quorum counter overlap nothing, for the %s', (_, fibres) => {
-      const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
-      const chips = parts.map((hosts, i) => ({
-        group: String(i),
-        pattern: 1 as const,
-        name: 'South',
-        copies: `${hosts.length} of 5 copies`,
-        short: '2/5',
-        room: { full: 'answers alone', brief: 'answers' },
-        statement: { full: 'cannot decide', brief: 'refuses' },
-        hosts,
-      }));
-      const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
-      const corner: Rect = { x: width - 100, y: 0, width: 100, height: 44 };
-      const plates = placePlates(layout, { chips, counter }, ['bkc'], [corner]);
-      const placed = [
-        ...plates.chips.map(({ rect }) => rect),
-        ...(plates.counter ? [plates.counter] : []),
-      ];
-      expect(plates.chips).toHaveLength(parts.length);
-      // The quorum counter ("2 of 5") must stay near its host, or it would appear to belong to another.
-      const host = layout.nodes['nariman-point'];
-      const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
-      expect(reach).toBeLessThan(6.01 * layout.unit);
-      if (width > 360) expect(plates.counter).not.toBeNull();
-      for (const rect of placed) {
-        expect(inside(rect)).toBe(true);
-        expect(overlaps(rect, corner)).toBe(false);
-        expect(
-          placed.filter((other) => overlaps(grown(rect, layout.gap - 0.5), other)),
-        ).toHaveLength(1);
-        expect(
-          layout.signs.some((sign) => overlaps(grown(rect, layout.gap - 0.5), sign.rect)),
-        ).toBe(false);
-        expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(false);
-      }
-    });
+    ])(
+      'with the partition “%s”, the side labels and the quorum counter overlap nothing',
+      (_, fibres) => {
+        const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
+        const chips = parts.map((hosts, i) => ({
+          group: String(i),
+          pattern: 1 as const,
+          name: 'South',
+          copies: `${hosts.length} of 5 copies`,
+          short: '2/5',
+          room: { full: 'answers alone', brief: 'answers' },
+          statement: { full: 'cannot decide', brief: 'refuses' },
+          hosts,
+        }));
+        const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
+        const corner: Rect = { x: width - 100, y: 0, width: 100, height: 44 };
+        const plates = placePlates(layout, { chips, counter }, ['bkc'], [corner]);
+        const placed = [
+          ...plates.chips.map(({ rect }) => rect),
+          ...(plates.counter ? [plates.counter] : []),
+        ];
+        expect(plates.chips).toHaveLength(parts.length);
+        // The quorum counter ("2 of 5") must stay near its host, or it would appear to belong to another.
+        const host = layout.nodes['nariman-point'];
+        const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
+        expect(reach).toBeLessThan(6.01 * layout.unit);
+        if (width > 360) expect(plates.counter).not.toBeNull();
+        for (const rect of placed) {
+          expect(inside(rect)).toBe(true);
+          expect(overlaps(rect, corner)).toBe(false);
+          expect(
+            placed.filter((other) => overlaps(grown(rect, layout.gap - 0.5), other)),
+          ).toHaveLength(1);
+          expect(
+            layout.signs.some((sign) => overlaps(grown(rect, layout.gap - 0.5), sign.rect)),
+          ).toBe(false);
+          expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(
+            false,
+          );
+        }
+      },
+    );
 
     test('the pointer’s tooltip stays in the viewport and clear of the finger', () => {
       const size = { width: 180, height: 34 };
@@ -177,30 +182,25 @@ describe.each(VIEWPORTS)(
       ['island city', ISLAND],
       ['western suburbs', WEST],
       ['two cuts', [...ISLAND, ...NAVI]],
-    ])(
-      'on the map, each site lies in the area shaded for its own side of the partition: %s',
-      (_, fibres) => {
-        const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
-        const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
-        const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
-        const washes = washesOf(layout, groups, cutAt);
-        for (const land of layout.lands.filter(
-          ({ id }) => id === 'salsette' || id === 'mainland',
-        )) {
-          for (const host of land.hosts) {
-            const node = layout.nodes[host] ?? { x: -1, y: -1 };
-            const covering = washes.areas
-              .filter(
-                (wash) => wash.land === land.id && (wash.area === null || covers(wash.area, node)),
-              )
-              .map(({ pattern }) => pattern);
-            expect(covering).toEqual(
-              groups.filter(({ hosts }) => hosts.includes(host)).map(({ pattern }) => pattern),
-            );
-          }
+    ])('each site lies in the area shaded for its own side of the partition: %s', (_, fibres) => {
+      const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
+      const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
+      const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
+      const washes = washesOf(layout, groups, cutAt);
+      for (const land of layout.lands.filter(({ id }) => id === 'salsette' || id === 'mainland')) {
+        for (const host of land.hosts) {
+          const node = layout.nodes[host] ?? { x: -1, y: -1 };
+          const covering = washes.areas
+            .filter(
+              (wash) => wash.land === land.id && (wash.area === null || covers(wash.area, node)),
+            )
+            .map(({ pattern }) => pattern);
+          expect(covering).toEqual(
+            groups.filter(({ hosts }) => hosts.includes(host)).map(({ pattern }) => pattern),
+          );
         }
-      },
-    );
+      }
+    });
   },
 );
 
@@ -219,7 +219,7 @@ test('the map has no side shading when there is no partition', () => {
   expect(washesOf(layout, all, new Map())).toEqual({ areas: [], seams: [] });
 });
 
-test('polygon rings are oriented clockwise and keep most of their area when smoothed', () => {
+test('`clockwise` makes a polygon’s points run clockwise, and smoothing keeps most of its area', () => {
   const square = [
     { x: 0, y: 0 },
     { x: 0, y: 10 },
@@ -296,7 +296,7 @@ test.each(
     [389, 434, 474, 483, 533, 578].map((height) => [language, height] as const),
   ),
 )(
-  'in the language %s, on a phone map %i px high, the South label is below the North label',
+  'in the language %s, on a phone map %i px high, the label of the partition’s South side is below the North side’s',
   (language, height) => {
     const texts = Object.entries(NAMES[language] ?? {}).map(([host, [name, shortName]]) => ({
       host,

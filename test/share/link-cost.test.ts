@@ -1,7 +1,4 @@
-/**
- * Tests that a share link with several runs of one long scenario is cheap to process. It counts validation calls
- * instead of measuring time, which varies by machine.
- */
+/** Tests that a link with many runs of one long scenario is cheap. Timings vary, so it counts validation calls. */
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
@@ -72,7 +69,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding a link validates its scenario just as often whether the link holds one run or 18 more runs of that scenario @prove', () => {
+test('decoding a link that holds 18 extra runs of a scenario needs no more validations than a link with one run @prove', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));
@@ -89,8 +86,7 @@ test('re-encoding a link and listing its branches serialize each scenario object
   const compare = link.compare.map((other) => structuredClone(other));
   const again = { ...link, ...held, compare };
   let times = 0;
-  // The limit allows one serialization for the main run's scenario, one for each compared run, and one for the link
-  // text itself.
+  // The limit allows one serialization each for the main scenario, every compared run, and the link text.
   const texts = countSerializations(() => ({ times } = countValidations(() => encodeLink(again))));
   expect(times).toBe(0);
   expect(texts).toBeLessThanOrEqual(1 + COMPARED_MAX + 1);

@@ -31,12 +31,12 @@ const broken = (): (string | undefined)[] =>
     .filter((caught) => caught !== null)
     .map(({ promise }) => promise);
 
-test(`${SEEDS} random runs in which reads report their staleness violate no property @prove`, () => {
+test(`no property is violated in ${SEEDS} random runs in which reads report their staleness @prove`, () => {
   bug.on = false;
   expect(broken()).toEqual([]);
 });
 
-test('random runs detect an injected bug in which a restarted replica forgets which of its writes were undelivered @prove', () => {
+test('when a restarted replica forgets which of its writes were undelivered (injected bug), random runs detect it @prove', () => {
   bug.on = true;
   expect(broken()).toContain('no-older-than-told');
 });

@@ -24,7 +24,7 @@ test.each([
   ['bft', PROVE ? 10_000 : 25],
   ['longest-chain', PROVE ? 2000 : 15],
 ] as const)(
-  'random runs in mode %s violate no property for %i seeds @prove',
+  'in mode %s, %i random runs violate no property @prove',
   { timeout: 900_000 },
   (mode, count) => {
     const failures = seeds(count).flatMap((seed) => {
@@ -35,7 +35,7 @@ test.each([
   },
 );
 
-test('random BFT runs are valid, include up to f equivocating replicas, and sometimes need more than one round @prove', () => {
+test('random BFT runs are valid, have at most f Byzantine replicas, and sometimes need several rounds to decide a block @prove', () => {
   const [kinds, sizes] = [new Set<string>(), new Set<string>()];
   for (const seed of seeds(15)) {
     const run = drawRun(seed, profileOf('bft'));
@@ -106,7 +106,7 @@ test('detects a miner that includes a payment in its chain twice', () => {
   expect(isFound('longest-chain', 'spent-once-in-a-chain')).toBe(true);
 });
 
-test('detects a miner that switches to a shorter chain', () => {
+test('the property checks detect a faulty miner that switches to a shorter chain', () => {
   let steps = 0;
   plantInMiner(({ chain }) => void (++steps === 500 && chain.splice(-2)));
   expect(isFound('longest-chain', 'longer-chains-only')).toBe(true);

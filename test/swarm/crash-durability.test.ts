@@ -26,10 +26,7 @@ const END = 14 * SECOND;
 const KEYS = mumbai.hosts.map((_, i) => `wallet-${i}`);
 const CRASH = purpose('test/crash');
 
-/**
- * Creates a client that is the only writer of its key. Nobody else can overwrite that key, so the client's last
- * acknowledged write must survive.
- */
+/** Creates a client that is the only writer of its key, so its last acknowledged write must survive. */
 function client(index: number): ClientSettings {
   const { id, site } = mumbai.hosts[index]!;
   return clientAt(site, {
@@ -144,10 +141,7 @@ test('Raft: crashes lose no acknowledged write, and no replica votes twice in a 
   expect(votes).toBeGreaterThan(RUNS * 20);
 });
 
-/**
- * Finds lost writes independently of the engine's own metrics: the acknowledged writes that are newer than the version
- * every replica holds for their key.
- */
+/** Finds lost writes without the engine's metrics: acknowledged writes newer than what any replica holds for the key. */
 function missing(simulation: Simulation): number[] {
   return KEYS.flatMap((key) => {
     const held = simulation.replicas.map(({ slot }) => simulation.held(slot, key)!.id);
@@ -170,7 +164,7 @@ test('Dynamo with a batch commit log: crashes lose no acknowledged write @prove'
   expect(writes).toBeGreaterThan(RUNS * 50);
 });
 
-test('Dynamo with a periodic commit log: crashes lose writes, each reported with the cause crash @prove', () => {
+test('with Dynamo’s periodic commit log, crashes lose writes, and each loss is reported with the cause `crash` @prove', () => {
   let losses = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
     const simulation = crashed(scenario('ap', 'periodic'), seed);

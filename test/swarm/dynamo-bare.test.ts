@@ -60,10 +60,7 @@ function survivors(nodes: Cluster, key: string): number[] {
   return [...new Set(ids)].filter((id) => id !== INITIAL);
 }
 
-/**
- * Returns the id of the newest version of `key` in any replica's journal, or an empty list. This is the version that
- * must survive, whether or not its write was acknowledged.
- */
+/** Returns the id of the newest version of `key` in any journal, if any. It must survive, even if unacknowledged. */
 function newestOnDisk(nodes: Cluster, key: string): number[] {
   const newest = nodes.journals
     .flat()
@@ -91,7 +88,7 @@ test.each([
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
   { means: 'hints alone', given: { antiEntropyInterval: 0 }, crashes: false },
 ])(
-  'replicas converge on the newest write after healing, using $means @prove',
+  'after the faults heal, replicas converge on the newest write by means of $means @prove',
   ({ given, crashes }) => {
     for (const seed of SEEDS) {
       const { nodes, owed } = runAndHeal(seed, given, crashes);
@@ -107,7 +104,7 @@ test.each([
   },
 );
 
-test('detects a hint that is dropped before its owner acknowledges it @prove', () => {
+test('the convergence check detects an injected bug that drops a hint before its target replica acknowledges it @prove', () => {
   const owing = SEEDS.filter((seed) => {
     const given = { antiEntropyInterval: 0, bug: 'hint-dropped-before-ack' } as const;
     return runAndHeal(seed, given, false).owed.differing.length > 0;

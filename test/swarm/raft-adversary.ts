@@ -62,7 +62,6 @@ class Adversary {
     const settings = {
       preVote: this.roll(2) === 0,
       checkQuorum: this.roll(2) === 0,
-      // Half of the schedules compact the log frequently.
       ...(seed % 2 === 0 && { snapshotAfter: 1 + (seed % 16) }),
       ...(seed % 3 === 0 && { reads: 'follower' as const }),
       ...(seed % 8 === 3 && { membership: 'single-server' as const }),
@@ -124,8 +123,7 @@ class Adversary {
     const { from, to, message } = inFlight[at]!;
     const luck = this.roll(100);
     const { loss, duplicates } = this.rates;
-    // Never duplicate a client request that a follower forwards to the leader. One duplicate could be reported to the
-    // client as failed while the other is applied.
+    // Never duplicate a forwarded client request: one copy could be reported as failed while the other is applied.
     const again = luck < duplicates && message.kind !== 'forward';
     if (!again) inFlight.splice(at, 1);
     const apart = this.partitioned.includes(from) !== this.partitioned.includes(to);
@@ -215,7 +213,7 @@ class Adversary {
         this.close(client, reply);
         continue;
       }
-      // One attempt has failed, so count it off. The operation itself fails only once all of its attempts have failed.
+      // One attempt has failed. The operation itself fails only once all of its attempts have failed.
       const left = { id, attempts: open.attempts - 1 };
       this.open[client] = left;
       const up = this.cluster.seats.findIndex(({ state }) => state !== null);

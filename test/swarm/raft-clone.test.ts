@@ -4,10 +4,7 @@ import { entriesFrom, termAt } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState, RaftTypes } from '../../src/engine/protocol/raft/state.ts';
 import { runAdversary } from './raft-adversary.ts';
 
-/**
- * Deep-copies a replica's state. Clones share one log array, so only the entries that belong to this replica's log are
- * copied.
- */
+/** Deep-copies a replica's state. Clones share one log array, so only this replica's own entries are copied. */
 function snapshotOf(state: RaftState): unknown {
   const { log, ...rest } = state;
   return structuredClone({ ...rest, first: log.first, log: entriesFrom(log, log.first) });
@@ -38,7 +35,7 @@ function recorder(): { out: Out<RaftTypes>; effects: unknown[] } {
   };
 }
 
-/** Inputs that touch every part of the state. */
+/** Returns inputs that together touch every part of the replica's state. */
 function inputsFor(state: RaftState, now: number): Input<RaftTypes>[] {
   const { term, log, self } = state;
   const from = (self + 1) % state.members.length;

@@ -39,7 +39,7 @@ const check = (simulation: Simulation, client: string): OperationRecord => {
 };
 
 test.each(SEEDS)(
-  'seed %i: replicas agree, then during the partition the south refuses and the north commits',
+  'with seed %i, replicas agree at first; during a partition, the southern side refuses requests and the northern commits',
   (seed) => {
     const simulation = start(seed);
     const [leader = -1, ...others] = leaders(simulation);
@@ -56,8 +56,7 @@ test.each(SEEDS)(
     simulation.runUntil(NOTICED_AT);
     expect(leaders(simulation).filter((slot) => SOUTH.includes(slot))).toEqual([]);
 
-    // Reproduces the `refused` step of the guided intro: a payment fails because its replica can reach only 2 of the 5
-    // replicas.
+    // Reproduces the guided intro's `refused` step: a payment fails because only 2 of the 5 replicas are reachable.
     simulation.runUntil(CUT_AT + 2000 * MS);
     const refused = pay(simulation, 'asha', 400);
     expect(refused).toMatchObject({

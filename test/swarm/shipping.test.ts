@@ -17,10 +17,7 @@ import { RaftInvariants, observeRaft } from '../../src/engine/swarm/raft/invaria
 
 const PROVE = Boolean(process.env['PROVE']);
 const SEEDS = Array.from({ length: PROVE ? 1000 : 12 }, (_, at) => at + 1);
-/**
- * The seeds for tests of injected bugs and deliberately unsafe settings. Each such test must find a failure with at
- * least one of them.
- */
+/** The seeds for tests of injected bugs and unsafe settings. Each such test must find a failure with at least one. */
 const FEW = SEEDS.slice(0, 12);
 const TIMEOUT = PROVE ? 900_000 : 60_000;
 const MS = 1000;
@@ -159,7 +156,7 @@ describe('random Raft runs with log shipping and forced takeovers', () => {
     TIMEOUT,
   );
 
-  test('Raft’s safety invariants are not checked, whereas a run with only planned leadership transfers does check them', () => {
+  test('Raft’s safety invariants are not checked in these runs, but are checked if there are only planned leadership transfers', () => {
     expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
     const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
     expect(promises.map(({ name }) => name)).toContain('leader-completeness');
@@ -204,7 +201,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
   );
 
   test(
-    'the election safety check catches an injected bug in which a leadership transfer’s target leads without an election',
+    'with an injected bug that lets a transfer’s target lead without an election, the election safety check fails',
     () => {
       const usurps: Tamper = (input) =>
         input.kind === 'transfer'
@@ -217,7 +214,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
 });
 
 describe('Raft reads served from a replica’s local state, checked from the client history alone', () => {
-  /** Draws a run with local reads, clock offsets but no drift, and clients that move between replicas. */
+  /** Generates a random run with local reads, clock offsets but no drift, and clients that move between replicas. */
   function drawn(seed: number, settings: object): SwarmRun {
     const dice = new Dice(seed, 22);
     const run = withLearners(seed, dice, {
@@ -239,10 +236,7 @@ describe('Raft reads served from a replica’s local state, checked from the cli
   const acknowledged = ({ history }: Simulation) =>
     history.filter(({ outcome }) => outcome === 'ok');
 
-  /**
-   * Counts the reads that returned data older than allowed. The limit is `bound`, or the staleness that the reply
-   * itself reports (`age`) if that is smaller.
-   */
+  /** Counts the reads whose data was older than `bound`, or older than the staleness (`age`) that the reply reports. */
   function tooOld(simulation: Simulation, bound: number): number {
     const all = acknowledged(simulation);
     const payments = all.filter(({ op }) => op.f === 'update');
@@ -295,7 +289,7 @@ describe('Raft reads served from a replica’s local state, checked from the cli
   );
 
   test(
-    'a clock at half speed violates the staleness bound, and the `ageViolations` metric reports it',
+    'when a clock runs at half speed, reads exceed the staleness bound and the `ageViolations` metric reports it',
     () => {
       const breaks = (seed: number): boolean => {
         const run = drawn(seed, { maxAge: S });

@@ -33,10 +33,7 @@ const ON_BLOCKS = (['bft', 'longest-chain'] as const).map((mode) => ({
   ...DEFAULT_PROFILE,
   modes: [mode],
 }));
-/**
- * The maximum number of seeds to try for each injected bug. Unless the `PROVE` environment variable is set, only the
- * bugs listed in `QUICK` are searched for.
- */
+/** Maximum seeds to try per injected bug. Unless `PROVE` is set, only the bugs in `QUICK` are searched for. */
 const MAX_SEEDS = PROVE ? 1000 : 10;
 const QUICK = [
   'read-without-read-index',
@@ -67,7 +64,7 @@ const QUICK = [
 ];
 
 // Only with PROVE=1, since `npm test` already does random runs with new seeds for each commit.
-test.runIf(PROVE)(`${SEEDS} random runs violate no property`, () => {
+test.runIf(PROVE)(`no checked property is violated in ${SEEDS} random runs`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const caught = trySeed(seed, DEFAULT_PROFILE);
     expect([seed, caught?.promise]).toEqual([seed, undefined]);
@@ -80,13 +77,13 @@ test(`${MERGED} random runs with CRDT lists, texts and counters violate no prope
   }
 });
 
-test(`${PAID} random runs with interbank payments conserve money and leave no payment pending @prove`, () => {
+test(`money is conserved and no payment stays pending in ${PAID} random runs with interbank payments @prove`, () => {
   for (let seed = 1; seed <= PAID; seed++) {
     expect([seed, trySeed(seed, PAYMENT_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`${SERIAL} random SERIAL runs are linearizable and answer every client once faults heal @prove`, () => {
+test(`${SERIAL} random runs at consistency level SERIAL are linearizable and answer every client once faults heal @prove`, () => {
   for (let seed = 1; seed <= SERIAL; seed++) {
     expect([seed, trySeed(seed, SERIAL_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
@@ -108,7 +105,7 @@ test('random SERIAL runs are valid, have contention, and keep sending requests a
   );
 });
 
-test('generated runs are valid and together cover every property @prove', () => {
+test('randomly generated runs are valid, and every checked property applies to at least one of them @prove', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;
@@ -118,8 +115,7 @@ test('generated runs are valid and together cover every property @prove', () => 
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // Random runs never enable Dynamo's `age` option, which makes reads report their staleness. Add a run with it, so
-  // that the property that checks those reports is covered too.
+  // Random runs never enable Dynamo's `age` option (reads report staleness), so add a run to cover its property.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],
@@ -194,7 +190,7 @@ test('shrinking leaves a minimal set of faults that still violates the same prop
   }
 });
 
-test('the evidence of a duplicated payment names a replica whose balance is too low', () => {
+test('when a payment is applied twice, the violation’s evidence names a replica whose balance is too low', () => {
   const { profile, promise } = BUGS.find(({ name }) => name === 'no-dedupe')!;
   let seed = 1;
   let caught = trySeed(seed, profile, promise);

@@ -16,8 +16,7 @@ test(`no property is violated in ${SEEDS} random runs, each with 200 faults that
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
-  // A fault has no effect if the message that it targets is never sent (`inVain`). More than 30 of the 200 faults must
-  // hit a message.
+  // A fault has no effect (`inVain`) if its target message is never sent. More than 30 of the 200 must hit one.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 

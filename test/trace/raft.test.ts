@@ -58,10 +58,7 @@ function create(options: readonly string[]): Cluster {
   });
 }
 
-/**
- * Builds the version of key x that a replica held before a switch to Raft. `data` is used both as the value and as the
- * timestamp.
- */
+/** Builds the version of key x that a replica held before a switch to Raft, with `data` as value and timestamp. */
 function versionOf(data: number, replica: ReplicaId): HeldVersion[] {
   return [{ key: 'x', value: { id: operationId(replica, data), data }, stamp: [data, replica] }];
 }

@@ -25,14 +25,14 @@ function rowsOf(interventions: Intervention[]): [string, number, number][] {
   );
 }
 
-test('during a partition, the table of answered requests counts a moving client’s request on the side where it was made', () => {
+test('during a partition, the answered-requests table counts each request of a moving client on the side where it was made', () => {
   expect(rowsOf([CUT, ...ROAMING])).toEqual([
     ['South', 0, 2],
     ['North', 2, 2],
   ]);
 });
 
-test('the answered-requests table lists a moved client’s current site even before it sends a request there', () => {
+test('after a client moves, the table of answered requests lists its new site even before it sends a request there', () => {
   const carried = { kind: 'move', at: 2 * SECOND, client: 'asha', host: 'vashi' } as const;
   expect(rowsOf([carried])).toEqual([
     ['Vashi', 0, 0],
@@ -45,7 +45,7 @@ test('the answered-requests table lists a moved client’s current site even bef
   ]);
 });
 
-test('without a partition, the answered-requests table counts operations at the site where they were invoked', () => {
+test('without a partition, the table of answered requests counts each operation at the site where it was invoked', () => {
   expect(rowsOf(ROAMING)).toEqual([
     ['Churchgate', 2, 2],
     ['Andheri', 0, 0],
@@ -53,7 +53,7 @@ test('without a partition, the answered-requests table counts operations at the 
   ]);
 });
 
-test('a client with no replica at its own site is counted on the partition side of the replica that it sends requests to', () => {
+test('when a client’s site has no replica, the client is counted on the partition side of the replica that serves it', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

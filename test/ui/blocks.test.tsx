@@ -36,7 +36,7 @@ it('the blockchain view shows each side of a partition as a separate fork from t
   }
 });
 
-it('after a heal, the losing blockchain fork is briefly marked discarded, and only its client’s balance is marked stale @prove', () => {
+it('after a partition heals, the losing fork is briefly shown as discarded, and only its payer’s balance is marked stale @prove', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
@@ -51,7 +51,7 @@ it('after a heal, the losing blockchain fork is briefly marked discarded, and on
   );
 });
 
-it('the blockchain view shows each mutually unreachable group of replicas separately, and omits the Byzantine replica', () => {
+it('the blockchain view shows groups of replicas that cannot reach each other separately, and omits the Byzantine replica', () => {
   const acts = [
     { ...ONLY_THROUGH_MUMBAI, at: 1 } as Intervention,
     pay(SECOND, 'kabir', 400),
@@ -104,7 +104,7 @@ it('the UI shows block heights, votes and undone payments, and the inspector sho
   });
 });
 
-it('a payment on a losing blockchain fork is shown as undone; replayed under BFT, it is not undone and nothing is violated @prove', async () => {
+it('a payment on a losing blockchain fork is shown as undone, but a replay under BFT keeps it and violates nothing @prove', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const isAt = (seconds: number): void =>

@@ -42,7 +42,7 @@ test.each(LANGUAGE_CHOICES)(
   },
 );
 
-test('a partitioned departure board shows its stale value, with its age if the mode reports one', async () => {
+test('a departure board that is cut off shows its stale value, and also the value’s age if the mode reports one', async () => {
   const guess = await signsAt('cut-ap', 30);
   expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
   expect(guess['borivali']).not.toHaveProperty('age');
@@ -66,7 +66,7 @@ test('under bounded staleness, both sides of a partition answer locally until th
 });
 
 test.each(LANGUAGE_CHOICES)(
-  '$name: a departure board shows platform number 0 (unassigned) as “not yet”',
+  'in the language $name, a departure board shows platform number 0 (unassigned) as “not yet”',
   async ({ id }) => {
     const words = await wordsAbout(await loadWords(id), id, 'platform');
     const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];

@@ -6,7 +6,7 @@ import type { RenderedApp } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ms, pay, runOf } from './runs.ts';
 import { click, find, get } from './user.ts';
 
-/** Plays the interventions for 4 s, by which time all have replies, then pauses. */
+/** Plays the run for 4 s, by which time every request in `interventions` has a reply, then pauses. */
 const played = (mode: 'cp' | 'ap', interventions = DOUBLE_SPEND) =>
   renderPlayed(runOf({ mode, interventions: [...interventions] }), ms(4000));
 
@@ -63,7 +63,7 @@ describe('switching the consistency mode', () => {
   const replayNoticeCount = (house: RenderedApp): number =>
     screen.queryAllByText(house.words.free.replaying, { ignore: '.caption *' }).length;
 
-  it('shows a replay notice until the user’s next intervention @prove', async () => {
+  it('a notice that the run was replayed stays visible until the user’s next intervention @prove', async () => {
     const house = await played('cp');
     expect(replayNoticeCount(house)).toBe(0);
     fireEvent.click(get.radio(/^AP/));
@@ -94,7 +94,7 @@ describe('the “See why” button that explains a client’s result', () => {
     );
   });
 
-  it('explains a failed payment by the number of reachable replicas @prove', async () => {
+  it('explains a failed payment by saying how many replicas were reachable @prove', async () => {
     await played('cp');
     const phone = get.region(/^Asha’s phone/);
     click('Failed: See why', phone);

@@ -46,7 +46,7 @@ function ring(places: readonly Place[], changes: Partial<Scenario> = {}): Scenar
   };
 }
 
-/** The free-play state and caption just after cutting `fibres` and crashing `crashed`. */
+/** Returns the app state and caption, outside the guided intro, just after cutting `fibres` and crashing `crashed`. */
 function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly string[] = []) {
   const run = runOf({
     scenario,
@@ -72,7 +72,7 @@ const CITIES: readonly Place[] = [
 ];
 
 describe('how the caption names the sides of a partition', () => {
-  test('names one or two isolated cities in the caption', () => {
+  test('when one or two cities are cut off, the caption names them', () => {
     const five = ring(CITIES);
     expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).says).toBe(
       'Network partition: Delhi is cut off. Delhi has no majority and must refuse.',
@@ -83,7 +83,7 @@ describe('how the caption names the sides of a partition', () => {
     );
   });
 
-  test('uses a region’s name if all of its sites are on the same side', () => {
+  test('the caption uses a region’s name if all of the region’s sites are on the same side', () => {
     const regions = ['west', 'north', 'east', 'south', 'south'];
     const scenario = ring(CITIES.map(([id, lon, lat], i) => [id, lon, lat, regions[i]!]));
     const names = (fibres: string[]) =>
@@ -100,7 +100,7 @@ describe('how the caption names the sides of a partition', () => {
 });
 
 test.each([en, hiLatn, hi])(
-  'during the guided intro, a partition side’s label reserves enough width for its longest status text',
+  'during the guided intro, the label of each side of a partition reserves width for its longest status text',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
     for (const { room } of mapModel(words, { ...state, openingStep: 'parted' }, [], false).chips) {
@@ -149,7 +149,7 @@ test('a second host at a site is labelled with its own id', () => {
   expect(names.slice(3)).toEqual(['Andheri', 'Vashi', 'night-shift']);
 });
 
-test('the label of a city with both a saga coordinator and a database shows the database’s value', () => {
+test('when a city hosts both a saga coordinator and a database, its map label shows the database’s value', () => {
   const [sign] = mapModel(en, pageOf(mumbai, []).state, [], false).signs;
   const signs = [
     { ...sign!, host: 'app', value: '3', isFlow: true },
@@ -223,10 +223,7 @@ describe('shading the map by partition side', () => {
     ['bkc', 72.8687, 19.066],
     ['thane', 72.97, 19.21],
   ];
-  /**
-   * Gives each of three cities a second site nearby, named `<city>-rack`. The hosts will be placed in these rack sites,
-   * so the city's own site has none.
-   */
+  /** Gives each of three cities a second site nearby, `<city>-rack`, which will hold all of that city's hosts. */
   const racks: Scenario = {
     ...ring(CITIES.slice(0, 3)),
     sites: CITIES.slice(0, 3).flatMap(([id, lon, lat]) => [

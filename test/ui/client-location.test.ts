@@ -28,7 +28,7 @@ test('dragging a client onto a city picks a replica there, preferring the client
   expect(hostAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
 });
 
-test('the notice for moving a client back home names the client’s own site, even if its usual replica is at another site', () => {
+test('when a client moves back home, the notice names the client’s own site, even if its usual replica is elsewhere', () => {
   const lata = india.clients.find(({ site }) => site === 'indore');
   if (!lata) throw new Error('nobody lives in Indore');
   const context = faultTextContext(en, hands, india);

@@ -52,7 +52,7 @@ test('the comparison headline shows the share of requests answered if no run is 
   );
 });
 
-test('the comparison headline does not claim availability “on both sides” if only one partition side has had requests', async () => {
+test('if only one side of a partition has had requests, the comparison headline does not claim availability “on both sides”', async () => {
   const systems = played(['cp', 'ap'], 7, { interventions: [CUT, pay(5 * SECOND, 'ravi', 300)] });
   expect(await headline(systems)).toMatch(/^Available: CP, AP \(1\/1\) · /);
 });

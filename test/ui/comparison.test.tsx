@@ -42,7 +42,7 @@ const barWidth = (n: number, label: string): number =>
       .width,
   );
 
-test('comparing during a partition shows which mode is available, linearizable and fastest @prove', async () => {
+test('a comparison during a partition shows which mode is available, which is linearizable and which is fastest @prove', async () => {
   const house = await renderApp({ free: true, traffic: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');
@@ -77,7 +77,7 @@ test('comparing during a partition shows which mode is available, linearizable a
   }
 });
 
-test('if a run in the side-by-side view is linearizable but lost writes, the view says that no response reveals the loss @prove', async () => {
+test('when a compared run is linearizable but has lost writes, the side-by-side view says that no response reveals them @prove', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
   house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);
@@ -127,7 +127,7 @@ test('each compared run shows a progress bar while it catches up @prove', async 
   }
 });
 
-test('three compared runs under traffic re-render at most five times a second @prove', async () => {
+test('with background traffic, a comparison of three runs re-renders at most five times a second @prove', async () => {
   let commits = 0;
   const house = await compared({ onCommit: () => void commits++ });
   act(() => house.actions.refit('crowd.size', 12));

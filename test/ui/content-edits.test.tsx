@@ -67,7 +67,7 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });
 
-test('new text is appended after what its writer last wrote @prove', async () => {
+test('in a shared text, a client’s new text is inserted after the last text that the same client wrote @prove', async () => {
   const house = await lookAt('page');
   const meera = await sheetOf('Meera');
   for (const text of ['दीये', 'and sweets']) {

@@ -41,7 +41,7 @@ function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
 }
 
-it('an overdraft on the scoreboard opens a list of the payments that caused it @prove', async () => {
+it('clicking an overdraft on the scoreboard opens a list of the payments that caused it @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -71,7 +71,7 @@ it('an overdraft on the scoreboard opens a list of the payments that caused it @
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('the dashboard reports a wallet as overdrawn once its replicas have merged, but not under CP @prove', async () => {
+it('the dashboard reports a wallet as overdrawn once its replicas have merged, but never does so under CP @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -107,7 +107,7 @@ it('the M key cycles through the case study’s strategy options @prove', async 
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
 
-it('the Reconciliation panel (id `bill`) accounts for the difference between payments and balances @prove', async () => {
+it('the Reconciliation panel accounts for the difference between payments and balances @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   await user.click(get.radio(/^LWW/));
@@ -118,8 +118,7 @@ it('the Reconciliation panel (id `bill`) accounts for the difference between pay
   advance(house, 2);
   house.actions.openPanel('bill');
   await house.eventually(() => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
-  // The amounts in the reconciliation table must add up to the total in its last row, whether the list is collapsed or
-  // expanded.
+  // The reconciliation table's amounts must add up to its last row's total, whether it is collapsed or expanded.
   const addsUp = (): void => {
     const column = screen
       .getAllByRole('cell')
@@ -137,7 +136,7 @@ it('the Reconciliation panel (id `bill`) accounts for the difference between pay
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('the UPI case study skips the linearizability check and shows money created: ₹0 normally, ₹300 with “Refund on timeout” @prove', async () => {
+it('the UPI case study skips the linearizability check and reports money created: ₹0, or ₹300 with “Refund on timeout” @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -184,7 +183,7 @@ it('the values of a case study’s setting can be selected and compared side by 
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('a case study offers its modes and a strategy in one row of controls, with N, R and W under Tunable @prove', async () => {
+it('a case study offers its modes and a strategy in one row of controls, and shows N, R and W only in Tunable mode @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {

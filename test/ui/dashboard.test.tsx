@@ -1,7 +1,4 @@
-/**
- * Checks that the dashboard's figures match the output of `simulate --json`, and that its dashed lines match the same
- * run under the other consistency mode.
- */
+/** Checks the dashboard's figures against `simulate --json`, and its dashed lines against the run in the other mode. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
@@ -75,7 +72,7 @@ const SOLID = ':not([data-style="other"])';
 const percent = (share: number | null): string => `${Math.round(share! * 100)} %`;
 const millis = (value: number | null): string =>
   `${value! < 9.95 ? Math.round(value! * 10) / 10 : Math.round(value!)} ms`;
-/** Availability by side, in the dashboard's order (smaller side first). */
+/** Availability on each side of the partition, in the dashboard's order (smaller side first). */
 const sidesIn = ({ availability: { bySide } }: RunReport) =>
   Object.keys(NAMES).flatMap((id) => (id in bySide ? [[id, bySide[id]!] as const] : []));
 const counted = (n: number, name: string): string => `${n} ${name}${n === 1 ? '' : 's'}`;
@@ -91,7 +88,7 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'in mode %s, its figures match `simulate --json`, and its comparison lines match the same run in mode %s @prove',
+    'in mode %s, the dashboard’s figures match `simulate --json`, and its comparison lines match the same run in mode %s @prove',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -124,8 +121,7 @@ describe.each([
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
-      // The dashed lines in a chart show the same run in the other mode. In tunable mode they are checked only in the
-      // Availability chart.
+      // Dashed lines show the same run in the other mode. In tunable mode, only the Availability chart is checked.
       const charts =
         mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));
@@ -163,7 +159,7 @@ test('a low availability percentage is labelled as the share of requests answere
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
 });
 
-test('after a crash, the status text shows the outage at once, while the availability percentage still covers the whole run @prove', async () => {
+test('after a crash, the status text shows the outage at once, but the availability percentage covers the whole run @prove', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',
     at: ms(20_000),
@@ -178,7 +174,7 @@ test('after a crash, the status text shows the outage at once, while the availab
   expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
 });
 
-test('with batched log shipping, the dashboard shows “Local reads may be stale” instead of a comparison with another mode @prove', async () => {
+test('when the log is replicated in batches, the dashboard shows “Local reads may be stale” instead of another mode’s result @prove', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();
@@ -188,7 +184,7 @@ test('with batched log shipping, the dashboard shows “Local reads may be stale
   expect(otherFigure('Consistency')).toBe('Local reads may be stale');
 });
 
-test('the dashboard’s latency row says so when writes no longer succeed @prove', async () => {
+test('when writes no longer succeed, the dashboard says that its latency figures are those of earlier writes @prove', async () => {
   const settings = [
     ...TRAFFIC,
     { path: 'services.main.read', value: 1 },
@@ -199,7 +195,7 @@ test('the dashboard’s latency row says so when writes no longer succeed @prove
   expect(figures('Availability')[0]).toMatch(/South degraded$/);
 });
 
-test('during a replay, the dashboard uses the replayed scenario instead of the previous one', async () => {
+test('while a new run is being replayed, the dashboard uses that run’s scenario instead of the previous run’s', async () => {
   const house = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
   const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
   act(() => house.actions.showRun(run, ms(30_000)));
@@ -227,7 +223,7 @@ test.each([
   [3, 20, '15 %'],
   [999, 1000, '99.9 %'],
   [1, 1000, '0.1 %'],
-])('formats %i answered of %i requests as %s', (answered, closed, text) => {
+])('when %i of %i requests are answered, availability is shown as %s', (answered, closed, text) => {
   expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
 });
 
@@ -248,7 +244,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
 });
 
-test('the dashboard explains a violation caused by the user in preference to earlier background ones @prove', async () => {
+test('when the user’s action causes a violation, the dashboard explains that one rather than earlier background ones @prove', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
@@ -263,7 +259,7 @@ test.each([
   ['ap', /^No partition, yet new violations: replication lags/],
   ['tunable', /^No partition, yet new violations: a quorum is not a lock/],
 ] as const)(
-  'without a partition, the caption under %s matches %s @prove',
+  'without a partition, the dashboard’s caption in %s mode matches %s @prove',
   async (mode, caption) => {
     await pausedAt(8000, { mode });
     expect(document.querySelector('.caption')).toHaveTextContent(caption);
@@ -284,7 +280,7 @@ test('clicking a chart seeks to that time without rescaling the time axis @prove
   }
 });
 
-test('one checkbox hides the other mode in both the charts and their table @prove', async () => {
+test('one checkbox hides the comparison with the other mode (here AP) in both the charts and their table @prove', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   click('Table');
   const panel = await find.dialog('The charts as a table');
@@ -300,7 +296,7 @@ test('one checkbox hides the other mode in both the charts and their table @prov
   expect(document.querySelector(DASHED)).toBeNull();
 });
 
-test('under Tunable, the dashboard sets N, R and W inline and shows whether quorums overlap @prove', async () => {
+test('in Tunable mode, the user can set N, R and W on the dashboard, which shows whether the quorums overlap @prove', async () => {
   const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
     const select = screen.getByRole('combobox', { name: new RegExp(`^${letter} ?:`) });

@@ -137,7 +137,7 @@ it('a host’s clock offset and disk latency can be set and cleared @prove', asy
   expect(draft().hosts[2]).toEqual({ id: 'bkc', site: 'bkc' });
 });
 
-it('a link accepts each latency distribution and shows its p50 and p99 @prove', async () => {
+it('the editor lets a network link use each latency distribution, and shows its p50 and p99 @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -150,7 +150,7 @@ it('a link accepts each latency distribution and shows its p50 and p99 @prove', 
   }
   expect(panel).toHaveTextContent(en.part({ n: 1, share: '90' }));
   expect(panel).toHaveTextContent(/Latency: p50 2\d\sms, p99 \d/);
-  // Extra digits appear when p50 and p99 would otherwise round to the same value.
+  // The editor shows extra digits when p50 and p99 would otherwise round to the same value.
   change(kind, 'uniform');
   change(field(en.fields.min), '19.5');
   change(field(en.fields.max), '20.5');
@@ -169,7 +169,7 @@ it('a link accepts each latency distribution and shows its p50 and p99 @prove', 
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('a named cut can be added, renamed, given other links and given names for its sides @prove', async () => {
+it('the editor can add a predefined partition (a named cut), rename it, change its links and name its sides @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.cuts);
   click(en.add.cut, panel);
@@ -193,7 +193,7 @@ it('a named cut can be added, renamed, given other links and given names for its
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('a name that is already taken stays in the input field unapplied, and is applied once the name becomes free @prove', async () => {
+it('a duplicate name is kept in the input field but not applied; it is applied once the other item gives it up @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -206,7 +206,7 @@ it('a name that is already taken stays in the input field unapplied, and is appl
   change(field(en.fields.loss), '2');
   expect(named()).toHaveValue('airoli');
   expect(run).toBeDisabled();
-  // Remove the link that is already named "airoli". The pending rename of the other link to that name is then applied.
+  // Remove the link already named "airoli", which lets the other link's pending rename take effect.
   act(() => editor.edit(null, (now) => removeEntity(now, 'fibre', 'airoli')));
   unfold(panel, 'Airoli');
   expect(named()).toHaveValue('airoli');
@@ -293,7 +293,7 @@ it('shows a file-open error next to the draft’s status until the next edit', a
   expect(within(panel).queryByRole('alert')).toBeNull();
 });
 
-it('a timeline request offers only the operations and fields that its key’s datatype supports @prove', async () => {
+it('the editor for a scripted request offers only the operations and fields that its key’s datatype supports @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   const { timeline, ...merging } = MERGING;
   const item = timeline.find((each) => each.kind === 'invoke')!;

@@ -112,7 +112,7 @@ it('in a comparison, the export includes every compared run @prove', async () =>
   expect(names!.slice(0, 2)).toEqual(['System', 'When (s)']);
 });
 
-it('merged tables share common columns and leave other columns empty where they do not apply', () => {
+it('when tables are merged, common columns appear once, and a row is empty in the columns that its own table lacks', () => {
   const tables = [
     {
       of: 'one',

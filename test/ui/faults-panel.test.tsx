@@ -160,7 +160,7 @@ describe('injecting a fault', () => {
 });
 
 describe('the faults panel’s table of which host can reach which', () => {
-  it('toggles blocks by cell, row and column, and supports arrow-key navigation @prove', async () => {
+  it('the user can block or unblock traffic by cell, row or column, and can navigate with the arrow keys @prove', async () => {
     const { house, panel } = await opened();
     click('Reachability', panel);
     const grid = get.table('Who can reach whom', panel);
@@ -170,7 +170,6 @@ describe('the faults panel’s table of which host can reach which', () => {
     expect(document.activeElement).toHaveAccessibleName('Nariman Point to BKC: reachable');
     step('ArrowDown');
     expect(document.activeElement).toHaveAccessibleName('Worli to BKC: reachable');
-    // Moves left past the diagonal to the row header.
     step('ArrowLeft');
     step('ArrowLeft');
     expect(document.activeElement).toHaveAccessibleName('All that Worli sends');
@@ -184,7 +183,7 @@ describe('the faults panel’s table of which host can reach which', () => {
     await house.expectAnnounced('Messages to Vashi are blocked now.');
   });
 
-  it('labels pairs that have no route or include a paused replica @prove', async () => {
+  it('labels the host pairs that have no route or that include a paused replica @prove', async () => {
     const { house, panel } = await opened();
     click('Reachability', panel);
     house.actions.cut(['mahim-causeway', 'dadar-sion-rail', 'harbour']);

@@ -29,10 +29,7 @@ async function openUpi(): Promise<RenderedApp> {
 }
 
 const phone = (name = 'Meera') => get.region(new RegExp(`^${name}’s phone`));
-/**
- * Finds the region that lists a payment's calls between services. The test DOM has no CSS to hide either its wide or
- * its narrow variant, so take the first match.
- */
+/** The region that lists a payment's calls. Without CSS, both its wide and narrow variants match, so take the first. */
 const trail = (name = 'What the phone cannot see') => screen.getAllByRole('region', { name })[0]!;
 const calls = (): string[] =>
   within(trail())
@@ -77,7 +74,7 @@ it('a payment made during a partition shows as Pending and ends as paid @prove',
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('if a credit’s reply is lost and the payer is refunded on timeout, the payment view shows the credit and the money created @prove', async () => {
+it('if the payee is credited but a lost reply causes a refund to the payer, the payment view shows that money was created @prove', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -199,8 +196,7 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // React logged no error. Two sides of the partition have the same landmass and fill pattern here, which must not give
-  // them the same React key.
+  // No React error: two partition sides with the same landmass and fill pattern must still get distinct keys.
   expect(errors).not.toHaveBeenCalled();
 });
 
@@ -223,7 +219,7 @@ it('the UI shows each city’s net change to a wallet that merges concurrent pay
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view draws all planned steps, with a lost compensation under the step that it compensates @prove', async () => {
+it('the saga view draws all planned steps, and draws a compensation that was lost below the step that it should undo @prove', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

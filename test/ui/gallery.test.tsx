@@ -108,7 +108,7 @@ it('in the trains case study, the demo with the id `wait` reports how many reads
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
-it('a case study lists things often said about such systems next to what the run actually measured @prove', async () => {
+it('a case study shows common claims about such systems next to what the run actually measured @prove', async () => {
   const panel = await soFar(await opened('trains'), /^So far nobody has read a board/);
   const row = within(panel)
     .getByText(/^“A partition is a machine that fails/)
@@ -119,7 +119,7 @@ it('a case study lists things often said about such systems next to what the run
   expect(row).toHaveTextContent(/Partitioned so far: 0\sms\.$/);
 });
 
-it('after a demo and then a user intervention, the first undo reverts the intervention and the second reverts the demo @prove', async () => {
+it('when the user intervenes after a demo, the first undo reverts the intervention and the second reverts the demo @prove', async () => {
   const house = await opened('trains');
   const { run } = await show(house, 'wait');
   house.actions.repairAll();
@@ -131,7 +131,7 @@ it('after a demo and then a user intervention, the first undo reverts the interv
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
-it('in the trains case study, the demo with the id `guess` runs under AP, answers the request and counts stale reads @prove', async () => {
+it('the trains case study’s `guess` demo runs in AP mode, answers the request and counts stale reads @prove', async () => {
   const house = await opened('trains');
   const { slice, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
@@ -157,7 +157,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('in the trains case study, the demo with the id `control` shows reads succeeding while all writes fail @prove', async () => {
+it('in the trains case study, the `control` demo shows that reads succeed while all writes fail @prove', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -183,7 +183,7 @@ it('a demo’s caption shows an outcome only after the reply has arrived @prove'
   await show(house, 'wait', async () => {
     const { lookAt, setSpeed } = house.actions;
     const before = caption();
-    // Automatic speed slows down while a user's request is in flight.
+    // At the Auto speed, playback slows down while a user's request is in flight.
     setSpeed('auto');
     house.until(() => byHand() !== undefined);
     expect(byHand()).toMatchObject({ outcome: null });
@@ -211,7 +211,7 @@ it('a client’s Pay button defaults to the payee that the demo has just paid @p
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('the delivery view shows the position’s lag, its jump backwards, and no position after a refused read @prove', async () => {
+it('the delivery view shows how far the position lags and jumps back, and shows no position after a refused read @prove', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;
@@ -221,8 +221,7 @@ it('the delivery view shows the position’s lag, its jump backwards, and no pos
     .exec((await closeUp()).textContent)!
     .map(Number);
   expect(caption()).toMatch(new RegExp(`jumped ${back}\\sm back`));
-  // The reported position is `behind` metres back, and the delivery rider moves at 6.94 m/s. That must match the
-  // position's displayed age, which is in whole seconds.
+  // The lag (`behind`, in metres) at the rider's speed of 6.94 m/s must match the displayed age, in whole seconds.
   expect(Math.abs(behind! / 6.94 - age!)).toBeLessThan(1.1);
   expect(phone()).toHaveTextContent(`${age} s old`);
   await show(house, 'refuse');

@@ -14,10 +14,7 @@ import { examinerHere } from '../lesson/examiner.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { simulated } from './runs.ts';
 
-/**
- * Opens the example run of a glossary term. If the example is a scripted demo, plays it to the end, so that all its
- * interventions are applied.
- */
+/** Opens a glossary term's example run. A scripted demo is played to the end, so that all its interventions apply. */
 function open(term: Term) {
   const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;

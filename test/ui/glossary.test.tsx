@@ -77,7 +77,7 @@ describe('the glossary panel', () => {
   });
 
   it.each(['en', 'hi-Latn', 'hi'] as const)(
-    'in the language %s, an entry has a hint on what to watch if and only if it has an example',
+    'in the language %s, an entry has a “what to watch” hint if and only if it has an example to open',
     async (language) => {
       const { entries } = await loadGlossary(language);
       const without = GLOSSARY_TERMS.filter((term) => entries[term][2] === undefined);
@@ -110,7 +110,7 @@ describe('a glossary term in the UI', () => {
     },
   );
 
-  it('opens its entry above the current panel, and Escape returns focus to the link @prove', async () => {
+  it('activating the term’s link opens its entry above the current panel, and Escape returns focus to the link @prove', async () => {
     const { house, app, run } = await openPage();
     const { interview } = await loadLearn('en');
     await run(() => app.actions.openPanel('interview'));

@@ -43,7 +43,7 @@ it('the bug panel describes every applicable bug, listing the current protocol�
   );
 });
 
-it('an injected bug shows a banner from which it can be removed', async () => {
+it('while a bug is injected, a banner is shown from which the user can remove the bug', async () => {
   const { house, panel } = await renderBugsPanel();
   expect(findBanner()).toBeNull();
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
@@ -72,7 +72,7 @@ it('an injected bug shows a banner from which it can be removed', async () => {
   expect(findBanner()).toBeNull();
 });
 
-it('injecting another protocol’s bug switches to that protocol’s mode @prove', async () => {
+it('injecting a bug that belongs to another protocol switches the run to that protocol’s mode @prove', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, OLDER_WINS));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -100,7 +100,7 @@ it('injecting a Paxos bug enables SERIAL, and the UI no longer claims linearizab
   await screen.findByText('Paxos: linearizable');
 });
 
-it('the injected-bug banner reports and removes a bug in a compared run @prove', async () => {
+it('the injected-bug banner reports a bug in a compared run, and its button removes that bug @prove', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;
   house.settle();
@@ -117,7 +117,7 @@ it('the injected-bug banner reports and removes a bug in a compared run @prove',
   expect(store.getState().run.settings).toEqual([]);
 });
 
-it('the button on the injected-bug banner also removes a bug that came from an opened scenario file @prove', async () => {
+it('the button on the injected-bug banner removes the bug even if it came from a scenario file @prove', async () => {
   const house = await renderApp({ free: true });
   const mumbai = structuredClone(builtIn('mumbai')!);
   mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
@@ -176,8 +176,7 @@ it('the bug search opens a failing random run and pauses at its violation @prove
   const { playhead, run } = house.state();
   expect(playhead - begun).toBeGreaterThan(1_500_000);
   expect(playhead - begun).toBeLessThan(2_500_000);
-  // The violated property is internal to Raft, and no client has had a wrong reply. So the app opens the replica
-  // inspector on the replica at fault.
+  // The violation is internal to Raft and no client saw it, so the app opens the inspector on the replica at fault.
   const announcement = screen.getByText(new RegExp(`^Violated just now: “${promise}”`)).textContent;
   const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(
     announcement,

@@ -23,7 +23,7 @@ function crisis(house: RenderedApp): void {
   house.untilAnswered(1);
   press('w');
   house.untilAnswered(2);
-  // Gives the last write time to replicate.
+  // Waits until the last write has had time to replicate.
   const [{ finishedAt } = { finishedAt: 0 }] = house.state().slice.operations.slice(-1);
   house.until(({ slice }) => slice.time > finishedAt + 300_000);
   press(' ');
@@ -54,7 +54,7 @@ describe('the event log panel', () => {
     house.settle();
     const cut = run.interventions[0];
     expect(house.state().playhead).toBe(cut?.at);
-    // The cut's line may not be first, because messages lost to the cut are logged at the same instant.
+    // The log line for the cut may not be first, because messages lost to the cut are logged at the same instant.
     expect(lines(panel).findIndex((line) => line.includes('Cut: '))).toBeLessThan(3);
     expect(lines(panel).some((line) => line.includes('Ravi is told'))).toBe(false);
     expect(lines(panel).length).toBeLessThan(before.length);
@@ -203,7 +203,7 @@ describe('the “Model and limits” panel', () => {
     expect(get.dialog('More')).toBeVisible();
   });
 
-  it('applies the real systems’ default settings in one undoable step @prove', async () => {
+  it('can apply the real systems’ default settings as a single step that can be undone @prove', async () => {
     const house = await renderFreePlay();
     press('q');
     house.untilAnswered(1);

@@ -1,7 +1,4 @@
-/**
- * Tests keyboard shortcuts. A key press goes to the focused control only if the user focused that control with the
- * keyboard. Otherwise it acts as a shortcut.
- */
+/** Tests keyboard shortcuts. A key press acts as a shortcut unless the user has focused a control by keyboard. */
 import { fireEvent, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
@@ -11,7 +8,7 @@ import { get } from './user.ts';
 const button = (name: string | RegExp): HTMLElement => screen.getAllByRole('button', { name })[0]!;
 
 describe('after a button is clicked with a pointer', () => {
-  it('Space toggles playback instead of repeating the payment', async () => {
+  it('pressing Space toggles playback instead of activating the clicked Pay button again', async () => {
     const house = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Ravi: pay ₹300'));

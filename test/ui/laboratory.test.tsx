@@ -118,8 +118,7 @@ it('reads are always fresh when R + W > N and often stale when R = W = 1 @prove'
     const output: FromTrial[] = [];
     const experiment = { copies: 3, read, write, disks: 'disk' } as const;
     let looks = 0;
-    // This test needs only the first run of the experiment. The fake clock passed below throws after that run, to abort
-    // the remaining ones.
+    // Only the experiment's first run is needed, so the fake clock below throws after it to abort the rest.
     try {
       measureExperiment(
         { kind: 'measure', experiment },

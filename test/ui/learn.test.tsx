@@ -53,12 +53,15 @@ describe('the beginner’s sequence of lessons', () => {
 });
 
 describe('opening a lesson step from a short URL such as #pending-4', () => {
-  it.each(['pending-4', 'Pending-4'])('#%s opens that exercise unsolved', async (fragment) => {
-    const { house, now } = await renderLessonApp({ fragment });
-    expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
-    expect(now().live?.conduct.foul).toBeNull();
-    expect(house.state().notice).toBeNull();
-  });
+  it.each(['pending-4', 'Pending-4'])(
+    'the URL fragment #%s opens that step’s exercise, still unsolved',
+    async (fragment) => {
+      const { house, now } = await renderLessonApp({ fragment });
+      expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
+      expect(now().live?.conduct.foul).toBeNull();
+      expect(house.state().notice).toBeNull();
+    },
+  );
 
   it.each(['pending-0', 'pending-99', 'later-1'])(
     '#%s is rejected as an invalid link',

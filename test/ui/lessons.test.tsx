@@ -71,7 +71,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
 });
 
 describe('a lesson’s prediction question', () => {
-  it('can be answered by keyboard, and is checked against 20 seeds @prove', async () => {
+  it('can be answered by keyboard, and the correct answer is rechecked with 20 random seeds @prove', async () => {
     const { house, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('blocks user interventions with a notice until the lesson is left @prove', async () => {
+  it('until the user leaves the lesson, their interventions are blocked with a notice @prove', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
@@ -156,7 +156,7 @@ describe('a lesson exercise', () => {
     [40, /^₹200 was taken, and she sees Pending/],
     [200, /^She was told Paid/],
   ])(
-    'explains the outcome of a partition %i ms after the client Asha’s payment',
+    'if a partition begins %i ms after the client Asha pays, the exercise explains what happened to her payment',
     async (after, note) => {
       const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
       const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('with no solution counts as complete once the learner has tried every combination of settings @prove', async () => {
+  it('when an exercise has no solution, it counts as complete once the learner has tried every combination of settings @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -188,7 +188,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('in the “beat the theorem” lesson, shows whether each choice of two replies gives up consistency or availability @prove', async () => {
+  it('the “beat the theorem” lesson shows whether each chosen pair of replies gives up consistency or availability @prove', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) => click(name, get.group(who));
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('in the “beat the theorem” lesson, replays the learner’s chosen replies both with and without the first payment @prove', async () => {
+  it('the “beat the theorem” lesson replays the learner’s chosen replies both with and without the first payment @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
@@ -233,7 +233,7 @@ describe('a lesson exercise', () => {
 });
 
 describe('a link to a step of a lesson', () => {
-  it('is saved in the URL and restores the same step after a reload @prove', async () => {
+  it('the current lesson step is saved in the URL and restored after a reload @prove', async () => {
     const first = await renderLessonApp();
     await first.start(pending, 2, 20);
     act(() => first.app.save());
@@ -257,7 +257,7 @@ describe('a link to a step of a lesson', () => {
     },
   );
 
-  it('to an unknown lesson shows an error that can be dismissed', async () => {
+  it('a link to an unknown lesson shows an error that can be dismissed', async () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,

@@ -90,7 +90,7 @@ describe('on the map, a replica that must refuse requests', () => {
     expect(lamps(appAt('ap', { interventions: [CUT] }))).toEqual(ALL_RUNNING);
   });
 
-  test('is marked when crashes leave no majority, even without a partition', () => {
+  test('when crashes leave no majority, the surviving replicas are marked as refusing, even without a partition', () => {
     const crashes = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
       kind: 'crash',
       at: 2e6,
@@ -119,7 +119,7 @@ describe('on the map, a replica that must refuse requests', () => {
   });
 
   test.each([{ openingStep: 'ask' }, { openingStep: 'refused', facts: null }, { betting: true }])(
-    'is not marked as refusing while that would give away the answer to a prediction question: %j',
+    'the replica is not marked as refusing if that would give away the answer to a prediction question: %j',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
@@ -199,7 +199,7 @@ describe('an overloaded service', () => {
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
   const room = () => screen.queryByRole('region', { name: 'Waiting room' });
 
-  test('is shown on the map with the number of requests that a full queue rejected, and the retrying clients @prove', async () => {
+  test('the map shows how many requests the full queue rejected, and which clients are retrying @prove', async () => {
     const at = rush('plain', 6.5e6);
     await show(at);
     const { rejections, retrying } = at.simulation.congestion;
@@ -224,7 +224,7 @@ describe('an overloaded service', () => {
     expect(screen.queryByText(/\d refused$/)).toBeNull();
   });
 
-  test('of sharded stock is shown on the map with the total over all shards, and no shard is marked as stale', async () => {
+  test('when the stock is sharded, the map shows the total over all shards and marks no shard as stale', async () => {
     await show(rush('split', 15e6));
     await screen.findByText(/^60( − 1[25]){4} = /);
     expect(screen.queryByText(/missing$/)).toBeNull();
@@ -242,14 +242,14 @@ test.each([
   ],
   [{}, undefined],
 ])(
-  'with run options %j, the map says that it shows only one wallet exactly when the run has several',
+  'with run options %j, the map has a note that it shows just one wallet if and only if the run has several',
   async (run, note) => {
     await show(appAt('cp', run, 0));
     expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);
   },
 );
 
-test('messages are labelled with their protocol names in slow motion but not at full speed @prove', () => {
+test('messages on the map are labelled with their type, such as RequestVote, in slow motion but not at full speed @prove', () => {
   const names = (mode: Mode, factor: number) => {
     const speed = { auto: false, factor, because: 'chosen' } as const;
     const { app, simulation } = appAt(mode, { settings: [crowd(12)] }, 0, { speed, playing: true });

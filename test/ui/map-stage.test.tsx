@@ -53,7 +53,7 @@ const show = (props: Partial<MapStageProps> = {}) =>
 
 const islandLine = islandStroke ? line(islandStroke.from, islandStroke.to) : [];
 
-test('replicas and links are labelled buttons, and clients are labelled images', () => {
+test('the map exposes replicas and links as labelled buttons, and clients as labelled images', () => {
   show();
 
   for (const name of Object.values(NAMES)) {
@@ -136,7 +136,7 @@ test('Escape or a second finger cancels a cut gesture', () => {
   expect(onStrokeEnd).not.toHaveBeenCalled();
 });
 
-test('a drag from the side edge is ignored for touch but starts a cut for the mouse', () => {
+test('a drag from the side edge starts cutting links with a mouse, but is ignored with touch', () => {
   const onStrokeStart = vi.fn();
   show({ onStrokeStart });
   const fromEdge = line({ x: 20, y: 300 }, { x: 300, y: 330 });

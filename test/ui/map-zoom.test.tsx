@@ -199,7 +199,7 @@ test('a second finger cancels the cut gesture and starts pinch zoom and pan @pro
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a touch whose pointerup was missed does not turn later touches into a pinch @prove', async () => {
+test('when the `pointerup` event of a touch is missed, later touches are not mistaken for a pinch @prove', async () => {
   const onStrokeEnd = vi.fn();
   render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   pointer('Down', { x: 300, y: 300 }, finger(1));

@@ -40,8 +40,7 @@ it('Back returns from a panel to the menu and focuses the row that opened it @pr
   openMenu(house);
   click(/^Event log/);
   const panel = await find.dialog('Event log');
-  // Switch to another view of the same panel. This adds no history entry, so one press of Back still returns to the
-  // menu.
+  // Switching views within a panel adds no history entry, so one press of Back still returns to the menu.
   click('Space-time diagram', panel);
   await within(panel).findByRole('group', { name: 'What is shown' });
   click('Back');

@@ -51,7 +51,7 @@ test('for a shared list, panels report convergence instead of linearizability @p
   expect(ladder).not.toHaveTextContent(/0 answers|0 of/);
 });
 
-test('the dashboard, “See why” and metrics all report seats oversold during a partition @prove', async () => {
+test('the dashboard, the “See why” panel and the metrics all report that seats were oversold during a partition @prove', async () => {
   const house = await openFocusedOn('seats', 'seats');
   const { actions } = house;
   act(() => actions.cut(['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru']));

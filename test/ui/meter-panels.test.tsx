@@ -27,7 +27,7 @@ async function openNumbers(house: RenderedApp): Promise<HTMLElement> {
 }
 
 describe('total, sticky and majority availability in the Metrics panel', () => {
-  it('a refusal on the minority side violates total and sticky but not majority availability @prove', async () => {
+  it('a refusal on the minority side violates total and sticky availability, but not majority availability @prove', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
@@ -45,7 +45,7 @@ describe('total, sticky and majority availability in the Metrics panel', () => {
     ]);
   });
 
-  it('shows “not tried yet” before any request', async () => {
+  it('the panel shows “not tried yet” for all three until a request has been made', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openNumbers(house);
     expect(textsOf(dialog.querySelectorAll('dd'))).toEqual([
@@ -234,7 +234,7 @@ describe('the Metrics panel', () => {
     ]);
   });
 
-  it('displays a session guarantee with the same verdict as the checker, including unknown', () => {
+  it('shows the same verdict for a session guarantee as the checker gives, even if that verdict is `unknown`', () => {
     fc.assert(
       fc.property(fc.nat(5), fc.nat(5), fc.nat(5), (violations, undecided, fresh) => {
         const session = new SessionState();

@@ -47,7 +47,7 @@ describe('showing the moment of a violation', () => {
     expect(state().run).toBe(run);
   });
 
-  it('ends once playback is back at the time from which the user jumped to the violation @prove', async () => {
+  it('the view of the violation closes once playback is back at the time from which the user jumped to it @prove', async () => {
     const { state, until, left } = await shown();
     click('Play');
     until(({ playhead }) => playhead > state().moment!.at);
@@ -57,7 +57,7 @@ describe('showing the moment of a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('the view of that earlier moment closes when the user intervenes there and so starts a new branch @prove', async () => {
+  it('if the user intervenes at the moment being shown, which starts a new branch, the view of that moment closes @prove', async () => {
     const { state, until } = await shown();
     // Intervening in the past starts a branch, so there is no position to return to.
     const phone = get.region(/^Asha/);

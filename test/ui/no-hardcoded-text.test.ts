@@ -50,7 +50,7 @@ describe('the check for hard-coded UI text', () => {
     ]);
   });
 
-  it.each(files)('finds none in %s', (file) => {
+  it.each(files)('finds no hard-coded text in %s', (file) => {
     expect(hardcodedText(readFileSync(join(UI, file), 'utf8'))).toEqual([]);
   });
 });

@@ -36,7 +36,7 @@ const goOn = (house: RenderedApp): void => {
   house.until(({ slice }) => slice.phones[0]!.last?.outcome != null);
 };
 
-test('dropping a client’s request from the message list leaves its outcome unknown @prove', async () => {
+test('when the user drops a client’s request in the message list, the request’s outcome is unknown @prove', async () => {
   const [house, panel] = await opened(request);
   const list = get.group('In flight now', panel);
   const first = get.radio(/^Asha’s request.* · pay ₹400$/, list);

@@ -11,7 +11,10 @@ const caption = () =>
   (document.querySelector('.caption')?.textContent ?? '').replaceAll('\u00a0₹', ' ₹');
 const board = () => document.querySelector('.board')?.textContent ?? '';
 
-/** Returns the last caption of each guided intro step. 'decided' is the one after Ravi's payment succeeds. */
+/**
+ * Returns the last caption of each guided intro step. The extra key 'decided' holds the caption shown once client
+ * Ravi's payment succeeds.
+ */
 function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
   const said = new Map<OpeningStepId | 'decided', string>();
   const note = (state: State): void => {
@@ -96,7 +99,7 @@ describe('the guided intro', () => {
     },
   );
 
-  it('shows client Asha’s refused payment and a valid order for the successful operations @prove', async () => {
+  it('shows that client Asha’s payment was refused, and lists the successful operations in a valid order @prove', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();
@@ -125,7 +128,7 @@ describe('the guided intro', () => {
 });
 
 describe('the guided intro’s questions that ask the user to predict an outcome', () => {
-  it('are offered during playback and then compared with the run’s outcome @prove', async () => {
+  it('each question is offered during playback, and the user’s answer is then compared with the run’s outcome @prove', async () => {
     const house = await renderApp({});
     const goOn = (to: OpeningStepId): void => {
       while (house.state().openingStep !== to) {

@@ -92,7 +92,7 @@ it('any three of the `irctc` case study’s strategies can be compared side by s
   }
 });
 
-it('in the online sale case study, moving or cancelling the decision to queue buyers recomputes the results @prove', async () => {
+it('in the online sale case study, the results are recomputed when the waiting room is rescheduled or cancelled @prove', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');

@@ -34,7 +34,7 @@ describe('the page in free play', () => {
     expect(dialog).not.toHaveTextContent('Asha');
   });
 
-  it('the dashboard reports that nobody got an answer when all requests were refused @prove', async () => {
+  it('when all requests were refused, the dashboard reports that nobody got an answer @prove', async () => {
     const house = await renderFreePlay();
     const board = get.region('Live metrics');
     expect(board).toHaveTextContent('Switch traffic on');
@@ -47,7 +47,7 @@ describe('the page in free play', () => {
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 
-  it('replays the same interventions under AP and explains the resulting violation @prove', async () => {
+  it('choosing AP replays the same interventions, and the page explains the resulting violation @prove', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -111,7 +111,7 @@ describe('the page in free play', () => {
     expect(screen.getByRole('dialog')).toHaveTextContent('pay ₹50');
   });
 
-  it('shows the age of a client’s known balance: at start, just now, or seconds ago @prove', async () => {
+  it('shows when a client last learned its balance: “at start”, “just now” or some seconds ago @prove', async () => {
     const house = await renderFreePlay();
     expect(get.region(/Ravi/)).toHaveTextContent('₹600at start');
     click('Asha: pay ₹400');
@@ -203,7 +203,7 @@ describe('the page in free play', () => {
     );
   });
 
-  it('shows the trace hash with its time, matching a simulation run to that time @prove', async () => {
+  it('the displayed trace hash matches that of a simulation run up to the displayed time @prove', async () => {
     const house = await renderApp({ free: true });
     press('q');
     house.untilAnswered(1);
@@ -258,7 +258,7 @@ describe('the page in free play', () => {
 });
 
 it.each([true, false])(
-  'offers “Full screen” only if the browser supports it: %s',
+  '“Full screen” is offered only if the browser supports it (`fullscreenEnabled` is %s)',
   async (fullscreenEnabled) => {
     const house = await renderApp({ free: true });
     Object.defineProperty(document, 'fullscreenEnabled', {
@@ -292,7 +292,7 @@ describe('the guided intro’s closing screen', () => {
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     ['Test my own system', () => expect(find.dialog('Own system')).resolves.toBeVisible()],
-  ])('%s leads to free play @prove', async (door, then) => {
+  ])('the button “%s” ends the intro and starts free play @prove', async (door, then) => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -336,8 +336,7 @@ describe('the guided intro’s closing screen', () => {
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(house.state().asked).not.toBe('doors');
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
-    // Stepping through by key press sets `reducedMotion`, but only for the guided intro. After Skip, the app is
-    // animated again.
+    // Stepping by key press sets `reducedMotion` only for the guided intro. After Skip, the app is animated again.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
     expect(house.state().reducedMotion).toBe(false);
@@ -353,7 +352,7 @@ it('the guided intro’s closing screen offers neither Pause nor Undo @prove', a
   expect(house.state().openingStep).toBe('end');
 });
 
-it('in the guided intro, cutting the wrong link offers “Cut it for me”', async () => {
+it('in the guided intro, when the user cuts the wrong link, a notice offers “Cut it for me”', async () => {
   const house = await renderApp();
   house.until(({ asked }) => asked === 'cut');
   act(() => house.actions.cut(['harbour']));

@@ -6,7 +6,7 @@ import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { renderStage } from './render-app.tsx';
 import { ms } from './runs.ts';
 
-it('the map shows each city’s adaptive consistency level and its trigger, and the timeline lists the level changes @prove', async () => {
+it('the map shows each city’s adaptive consistency level and what triggered it, and the timeline lists the changes @prove', async () => {
   const page = await renderStage('adaptive', { map: <LiveMap /> });
   const { actions } = page;
   actions.tune([{ path: 'strategy', value: 'by-silence' }]);

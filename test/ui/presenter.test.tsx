@@ -36,7 +36,7 @@ function walk(house: RenderedApp): readonly string[] {
 }
 
 describe('presenter view, operated with a presentation remote’s keys', () => {
-  it('advances from free play through every demo step and then through the guided intro @prove', async () => {
+  it('the keys advance from free play through every demo step, and then through the guided intro @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('PageDown');
@@ -63,7 +63,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     }
   });
 
-  it('skips background traffic when stepping forwards and backwards @prove', async () => {
+  it('stepping forwards and backwards skips the events of background traffic @prove', async () => {
     const house = await renderApp({ free: true, traffic: true });
     house.until(({ playhead }) => playhead > 2_500_000);
     press('1');
@@ -76,7 +76,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
   });
 
-  it('starts the guided intro from its beginning, even from its closing screen @prove', async () => {
+  it('entering presenter view starts the guided intro from the beginning, even when its closing screen is shown @prove', async () => {
     const house = await renderApp();
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
@@ -87,7 +87,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
   });
 
-  it('treats arrow keys as Next and Back, unless the user has focused a control by keyboard @prove', async () => {
+  it('treats the arrow keys as Next and Back, unless the user has focused a control by keyboard @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('ArrowRight');
@@ -126,14 +126,13 @@ const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
   control: /^The control room tried /,
 };
 
-it('presenter view continues from the guided intro through a case study’s demos to the next case study @prove', async () => {
+it('presenter view steps from the guided intro to a case study’s demos, and then to the next case study @prove', async () => {
   const house = await renderApp();
   await enter(house);
   walk(house);
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./);
-  // The first PageDown after the guided intro only shows the name of the next case study. The intro stays on its last
-  // step until the second press.
+  // After the guided intro, the first PageDown only names the next case study; the second one opens it.
   expect(house.state().openingStep).toBe('end');
   press('PageDown');
   house.untilScenario('trains');
@@ -165,7 +164,7 @@ it('presenter view continues from the guided intro through a case study’s demo
   house.until(({ scenario }) => scenario.name === 'merging');
 });
 
-it('PageDown does not enter presenter view from the timeline, with Ctrl, or when embedded', async () => {
+it('PageDown does not enter presenter view if the timeline has focus, Ctrl is held or the app is embedded', async () => {
   const full = vi.fn<() => Promise<void>>().mockResolvedValue();
   Object.assign(document.documentElement, { requestFullscreen: full });
   const house = await renderApp({ free: true });

@@ -42,8 +42,7 @@ function expectNoOverlap(picture: ProofDiagramModel): void {
       const { note } = picture.bars[i]!;
       const lines = bar.lines.map((line) => textWidth(line, letter, 400));
       if (note !== '') lines[lines.length - 1]! += 0.7 * letter + textWidth(note, letter);
-      // The text must stay within the diagram's width. It wraps, so only a single very long word could make it
-      // overflow.
+      // The text must stay within the diagram's width. It wraps, so only a very long word could overflow.
       expect(bar.textX + Math.max(...lines)).toBeLessThanOrEqual(right + 1);
       expect(bar.textX).toBeGreaterThanOrEqual(left);
       expect(bar.textY[0]! - letter).toBeGreaterThanOrEqual(above - 1);
@@ -82,7 +81,7 @@ describe('the proof diagram of a run', () => {
     ['mumbai-island-cut', 'tunable', 4],
     ['india-dc-cut', 'ap', 2],
   ] as const)(
-    'matches the engine’s evidence for every violation: %s, %s @prove',
+    'matches the engine’s evidence for every violation in the scenario %s under mode %s @prove',
     (scenario, mode, seed) => {
       const simulation = simulated(runOf({ scenario, mode, seed }), ms(16_000));
       const { violations } = simulation.measures();
@@ -96,8 +95,7 @@ describe('the proof diagram of a run', () => {
         const ids = operations.map(({ id }) => id);
         expect(ids[0]).toBe(reader);
         expect(ids).toContain(missed);
-        // The diagram's `after` arrow starts at the conflicting operation (`clash`) and points to the operation that
-        // got the wrong result (`misled`).
+        // The `after` arrow points from the conflicting operation (`clash`) to the wrongly answered one (`misled`).
         const [one] = picture.arrows.filter(({ half }) => half === 'after');
         expect(picture.bars[one!.to]!.part).toBe('misled');
         expect(picture.bars[one!.from]!.part).toBe('clash');
@@ -122,7 +120,7 @@ describe('the proof diagram of a run', () => {
   });
 });
 
-/** The history of the violation's key up to the violation, with `told` replacing its original record. */
+/** The operations on the violation's key up to the violation. `told` replaces the record that has the same id. */
 function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: OperationRecord) {
   const history = simulation.history
     .filter(({ op, invokedIndex }) => op.key === key && invokedIndex <= at)
@@ -132,7 +130,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
   return runHistories({ scenario, run, history })[0]!;
 }
 
-it('replacing a violation’s wrong reply with the reply that the proof suggests makes the history linearizable @prove', () => {
+it('when the wrong reply in a violation is replaced by the one that its proof suggests, the history becomes linearizable @prove', () => {
   let fine = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed });

@@ -40,7 +40,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     };
   }
 
-  test('the `profiles` preset: a read sees the acknowledged write, but two concurrent payments can spend the same balance', () => {
+  test('with the `profiles` preset, a read sees the acknowledged write, but two concurrent payments can spend the same balance', () => {
     const inTurn = play('profiles', pay(ms(1500), 'asha', 100), check(ms(1700), 'ravi'));
     expect(inTurn).toMatchObject({ outcomes: ['ok', 'ok'], lastSeen: 500, violations: [] });
     expect(play('profiles', ...AT_ONCE)).toMatchObject({
@@ -56,7 +56,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     expect(alone.outcomes).toEqual(['failed', 'ok']);
   });
 
-  test('the `logs` preset: an isolated replica still answers during a partition, and a write is lost', () => {
+  test('with the `logs` preset, an isolated replica still answers during a partition, and a write is lost', () => {
     const { outcomes, lostWrites } = play(
       'logs',
       { kind: 'crash', at: ms(400), host: 'worli' },

@@ -44,7 +44,7 @@ export function openMenu({ words }: RenderedApp): void {
   click(words.bar.more);
 }
 
-/** Renders free play, once the worker's first messages have arrived. */
+/** Renders the app in free play (without the guided intro) and waits for the worker's first messages. */
 export async function renderFreePlay(options: Options = {}): Promise<RenderedApp> {
   const house = await renderApp({ free: true, ...options });
   house.settle();
@@ -109,7 +109,6 @@ export async function renderApp(options: Options = {}) {
     language,
     state: theatre.state,
     until,
-    /** Runs 20 frames so that pending worker messages arrive. */
     settle,
     settleAfter: (done: Done): void => {
       until(done);

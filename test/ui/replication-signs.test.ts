@@ -97,7 +97,7 @@ test('a follower that is behind never shows a lag of 0.0 s @prove', () => {
   expect(lines).toEqual(['follower, lag <0.1 s', '3 entries behind']);
 });
 
-test('with a single voter, each partition side’s label says whether that side has the primary', () => {
+test('when there is a single voter, the label on each side of a partition says whether that side has the primary', () => {
   const run = runOf({ scenario: secondSite, interventions: [cut(...MUMBAI_CABLES)] });
   const simulation = createSimulation(run);
   simulation.runUntil(3_000_000);

@@ -58,8 +58,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` keeps a cache for each list of operations. Give the later violations a separate copy of the
-        // list, so that they do not disturb the cache for the first violation.
+        // `witnessesOf` caches per list, so later violations get a copy and leave the first violation's cache intact.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;
@@ -82,7 +81,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('updating the counts reads only new and previously open operations @prove', () => {
+test('updating the running counts inspects only the operations that are new or were still open @prove', () => {
   const { at } = watched('ap');
   const before = at(ms(20_000));
   const slice = at(ms(20_100));

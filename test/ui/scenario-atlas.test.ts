@@ -107,7 +107,7 @@ describe('the map geometry of a scenario', () => {
     );
   });
 
-  it('never covers a site or label with a value label when Mumbai sites are added or removed', () => {
+  it('when Mumbai sites are added or removed, no replica’s value label covers a site or another label', () => {
     const own = mumbai.sites.map(({ id, lon, lat }) => [id, lon, lat] as const);
     const added = [
       ['dadar', 72.8428, 19.0178],
@@ -153,7 +153,6 @@ describe('the map geometry of a scenario', () => {
     const wide = ({ nodes }: typeof layout): number =>
       (nodes['vashi']?.x ?? 0) - (nodes['worli']?.x ?? 0);
     expect(wide(layout)).toBeGreaterThan(0.6 * wide(home));
-    // Pune is moved to the map's edge but is still drawn to the south-east.
     const at = layout.nodes['pune']!;
     for (const host of Object.keys(MUMBAI.hosts)) {
       expect(at.x).toBeGreaterThan(layout.nodes[host]!.x);

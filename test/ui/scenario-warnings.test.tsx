@@ -6,7 +6,7 @@ import { openEditorPanel } from './editor-harness.tsx';
 import { renderFreePlay } from './render-app.tsx';
 import { get } from './user.ts';
 
-it('warns about a link latency faster than light but still runs the scenario @prove', async () => {
+it('the app warns about a link that is faster than light but still runs the scenario @prove', async () => {
   const house = await renderFreePlay();
   const draft = citiesDraft();
   const [first, second] = draft.fibres;

@@ -105,7 +105,7 @@ it('a read-only share link shows its title and blocks interventions until “Mak
   expect(banner).toHaveTextContent('Only <b>look</b>');
 });
 
-it('shows a QR code and warns when the link may be too long to scan @prove', async () => {
+it('the share panel shows a QR code, and warns when the link may be too long to scan @prove', async () => {
   const address = vi.spyOn(location, 'href', 'get').mockReturnValue('https://school.example/');
   onTestFinished(() => address.mockRestore());
   const house = await playing();
@@ -130,7 +130,7 @@ it('shows a QR code and warns when the link may be too long to scan @prove', asy
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
-it('a share link includes other timeline branches by default only while one is being compared @prove', async () => {
+it('by default, a share link includes the other timeline branches only while the user is comparing one of them @prove', async () => {
   const house = await playing();
   const { actions } = house;
   actions.cut(ISLAND);
@@ -158,7 +158,6 @@ it('a share link includes other timeline branches by default only while one is b
   expect(house.state().timelineResults?.beside).toBeNull();
 });
 
-/** Stubs the browser's clipboard and share APIs until the test ends. */
 function stubBrowserApis(
   powers: Partial<Record<'clipboard' | 'share' | 'execCommand', unknown>>,
 ): void {

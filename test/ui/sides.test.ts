@@ -11,7 +11,7 @@ const called = (scenario: typeof india, cut: readonly string[]): string[] =>
   sidesOf(scenario, cut).map(({ name }) => sideName(en, scenario, [name]));
 
 describe('the sides of a partition, as labelled in the UI', () => {
-  it('are named by city, with a host count for a city that is split', () => {
+  it('each side is named by its cities, with a host count for a city that is split', () => {
     expect(called(india, ['mumbai-1-link', 'mumbai-2-link']).toSorted()).toEqual([
       'Mumbai (1/3), Delhi and Bengaluru',
       'Mumbai 1',
@@ -19,19 +19,18 @@ describe('the sides of a partition, as labelled in the UI', () => {
     ]);
   });
 
-  it('are named by actual compass direction, regardless of the scenario’s names', () => {
+  it('each side is named by its actual compass direction, regardless of the names in the scenario', () => {
     // The cut's id says "western", but it isolates the northernmost site, so the sides are North and South.
     const cut = mumbai.cuts.find(({ id }) => id === 'western-suburbs')!;
     expect(called(mumbai, cut.fibres).toSorted()).toEqual(['North', 'South']);
     expect(called(mumbai, mumbai.cuts[0]!.fibres).toSorted()).toEqual(['North', 'South']);
-    // A side that is not the northernmost, southernmost, easternmost or westernmost gets no compass name. It is named
-    // after its sites instead, here BKC.
+    // A side that is not the furthest north, south, east or west is named after its sites instead, here BKC.
     const odd = { ...cut, groups: [{ name: 'west', hosts: ['bkc'] }] };
     const around = mumbai.fibres.filter(({ a, b }) => [a, b].includes('bkc')).map(({ id }) => id);
     expect(called({ ...mumbai, cuts: [odd] }, around)).toContain('BKC');
   });
 
-  it('are named by site when all hosts are in one city', () => {
+  it('each side is named by its sites when all hosts are in one city', () => {
     const west = mumbai.fibres.filter(({ a, b }) => [a, b].includes('worli')).map(({ id }) => id);
     expect(called(mumbai, west)).toContain('Worli');
     expect(called(mumbai, west).join()).not.toContain('/');

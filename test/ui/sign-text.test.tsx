@@ -22,7 +22,7 @@ test.each(LANGUAGE_CHOICES)('$name: an empty list or text is shown as â€œemptyâ€
   }
 });
 
-test('a value label truncates at word boundaries and indicates omitted content', async () => {
+test('a value label that is too long is cut at a word boundary, and shows that something was left out', async () => {
   const words = await wordsAbout(await loadWords('en'), 'en', 'list');
   const labelOf = (shown: DisplayValue) => signText(words, shown, 1);
   expect(labelOf(list('diyas', 'lamps'))).toBe('diyas, lamps');

@@ -15,13 +15,13 @@ const namesOf = ({ lines }: LifelineLayout): string[] =>
   lines.map(({ end }) => (end < 0 ? mumbai.clients[-1 - end]! : mumbai.hosts[end]!).id);
 
 describe('lifelines in the space-time diagram', () => {
-  test('put clients outermost, each on the side of the replica that it uses', () => {
+  test('the clients get the outermost lifelines, each on the same side as the replica that it uses', () => {
     const names = namesOf(linesBy([]));
     expect([names[0], names.at(-1)]).toEqual(['asha', 'ravi']);
     expect(names.slice(1, -1).toSorted()).toEqual(mumbai.hosts.map(({ id }) => id).toSorted());
   });
 
-  test('group connected replicas so that a partition is a single band', () => {
+  test('connected replicas are drawn next to each other, so that a partition appears as a single band', () => {
     const cut = { kind: 'cut', at: ms(1000), fibres: SUBURBS } as const;
     const lines = linesBy([cut, { kind: 'heal', at: ms(3000), fibres: [SUBURBS[0]!] }]);
     const [parting, ...others] = lines.partings;
@@ -32,7 +32,7 @@ describe('lifelines in the space-time diagram', () => {
     expect([above, below]).toContain('andheri');
   });
 
-  test('show overlapping partitions as separate bands', () => {
+  test('the lifelines show overlapping partitions as separate bands', () => {
     const lines = linesBy([
       { kind: 'cut', at: ms(1000), fibres: ISLAND },
       { kind: 'cut', at: ms(2000), fibres: NAVI.filter((id) => !ISLAND.includes(id)) },
@@ -45,7 +45,7 @@ describe('lifelines in the space-time diagram', () => {
     ]);
   });
 
-  test('omit a partition that healed before the visible range', () => {
+  test('a partition is not drawn if it healed before the visible time range', () => {
     const acts: Intervention[] = [
       { kind: 'cut', at: ms(1000), fibres: ISLAND },
       { kind: 'heal', at: ms(2000), fibres: ISLAND },
@@ -54,7 +54,7 @@ describe('lifelines in the space-time diagram', () => {
     expect(linesBy(acts, { from: ms(1500), to: ms(3000) }).partings).toHaveLength(1);
   });
 
-  test('mark when a replica was down or paused, ignoring a pause while it is down', () => {
+  test('a replica’s lifeline marks when it was down or paused, and ignores a pause that happens while it is down', () => {
     const act = (kind: 'crash' | 'restart' | 'pause' | 'resume', at: number): Intervention => ({
       kind,
       at: ms(at),

@@ -4,10 +4,7 @@ import { zoomDiagramWindow } from '../../src/ui/panels/space-time/zoom.ts';
 
 const LAST = 9_000_000;
 
-/**
- * Builds the state of a space-time diagram that shows the second before `until`. `chosen` is the start time of the
- * selected operation, or null if none is selected.
- */
+/** Builds a diagram state that shows the second before `until`. `chosen` is the selected operation's start, or null. */
 function diagramState(until: number, end: number | null, chosen: number | null): DiagramStoreState {
   const selection = chosen && { kind: 'operation', operation: { invokedAt: chosen } };
   const stretches = [{ from: until - 1_000_000, to: until, width: 1_000_000 }];
@@ -19,7 +16,6 @@ describe('zooming into the space-time diagram', () => {
   test('keeps the selected operation at the same position', () => {
     const near = zoomDiagramWindow(diagramState(5_000_000, 5_000_000, 4_200_000), 2, LAST);
     expect(near).toEqual({ span: 500_000, end: 4_600_000 });
-    // The selection is 20% from the left both before and after.
     expect((4_200_000 - (near.end! - near.span)) / near.span).toBeCloseTo(0.2);
   });
 
@@ -31,7 +27,7 @@ describe('zooming into the space-time diagram', () => {
     }
   });
 
-  test('keeps following the latest time in follow mode', () => {
+  test('zooming does not stop the diagram from following the latest time', () => {
     expect(zoomDiagramWindow(diagramState(5_000_000, null, 4_200_000), 2, LAST).end).toBeNull();
   });
 });

@@ -57,8 +57,7 @@ describe('the space-time diagram', () => {
       'BKC to WorliReplication of Asha’s payment of ₹400',
       'Worli to BKCA reply about Asha’s payment of ₹400',
     ]);
-    // Select the previous message in the causal chain (BKC to Worli). Its details must include a button for the reply
-    // that it caused (Worli to BKC).
+    // Select the previous message in the chain (BKC to Worli). Its details must link to the reply that it caused.
     await press(panel, /^BKC to Worli \d/);
     expect(panel).toHaveTextContent(
       /AppendEntries: leader BKC \(term \d\) sends Worli log entry \d/,
@@ -160,7 +159,7 @@ describe('the space-time diagram', () => {
     expect(rows(panel).length).toBeGreaterThan(2);
   });
 
-  it('opens from “See why” with the two conflicting payments highlighted, and Back returns there @prove', async () => {
+  it('when opened from “See why”, the diagram highlights the two conflicting payments, and Back returns to “See why” @prove', async () => {
     const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView');
     onTestFinished(() => scrolled.mockRestore());
     const house = await renderFreePlay();
@@ -189,8 +188,7 @@ describe('the space-time diagram', () => {
     expect(panel).toHaveTextContent(
       /Asha’s payment of ₹400 and Ravi’s payment of ₹300 cannot both be right\. \S+ had not heard of the first\./,
     );
-    // The line that joins the two conflicting payments consists of horizontal and vertical segments only. The
-    // replication message that was not delivered is marked too.
+    // Horizontal and vertical segments join the conflicting payments, and the undelivered message is marked too.
     const fork = panel.querySelector('path.st-clash')!.getAttribute('d')!;
     expect(fork).toMatch(/^(M[\d.]+ [\d.]+H[\d.]+V[\d.]+){2}$/);
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();

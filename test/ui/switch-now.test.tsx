@@ -69,7 +69,7 @@ it('after a mid-run switch, “About this run” and the exports name the new mo
   expect(below(words, house.state()).at(-1)?.text).toMatch(/^AP/);
 });
 
-it('a mid-run mode switch does not carry over to the compared runs @prove', async () => {
+it('after a mid-run mode switch, opening the side-by-side view still gives each compared run its own mode @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');

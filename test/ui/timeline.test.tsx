@@ -47,7 +47,7 @@ test('arrow, Home and End keys move the playhead without changing the run @prove
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'the timeline panel can compare, rename and reopen a branch: %s @prove',
+  'in the language %s, the timeline panel can compare, rename and reopen a branch @prove',
   async (language) => {
     const house = await partitionedRun(language);
     const says = await loadTime(language);

@@ -60,8 +60,7 @@ function whileLoading() {
   app.actions.setMode('ap');
   theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_000_000, 300_000);
   app.actions.openStage('edge');
-  // While the new scenario loads, the store already has its mode (CP) but still shows the previous scenario, `mumbai`.
-  // Stop at that point.
+  // Stop while the new scenario loads: the store already has its mode (CP) but still shows `mumbai`.
   theatre.until(({ mode }) => mode === 'cp');
   expect(theatre.state().scenario.name).toBe('mumbai');
   return theatre;
@@ -70,14 +69,14 @@ function whileLoading() {
 describe('while a case study’s scenario is still loading', () => {
   const edge = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'edge')!;
 
-  it('moving the playhead does not stop the map from switching to that system’s scenario @prove', () => {
+  it('moving the playhead does not stop the map from switching to the case study’s scenario @prove', () => {
     const theatre = whileLoading();
     theatre.app.actions.look(2_500_000);
     theatre.until(({ slice }) => slice.time === 2_500_000);
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
-  it('a demo waits until the case study’s scenario has loaded, then displays the service that the demo is about @prove', () => {
+  it('a demo waits for the scenario to load, then displays the service that it is about @prove', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
     show({ app: theatre.app, screen: createScreen() }, one);
@@ -108,8 +107,7 @@ it('the Paytm demo with background clients shows a wallet that two cities overdr
 describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
-  // Returns the time of a demo's last step. Demos are sorted by it, because only the shortest is tested unless the
-  // environment variable PROVE is set.
+  // The time of a demo's last step. Demos are sorted by it, because only the shortest is tested unless PROVE is set.
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
   it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(
@@ -133,7 +131,7 @@ describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.
     },
   );
 
-  it('every demo id in this test’s table of expected endings is a demo of the case study', () => {
+  it('the test’s table of expected endings lists only demos that exist in the case study', () => {
     const ids = (system.tries ?? []).map(({ id }) => id);
     expect(ids).toEqual(expect.arrayContaining(Object.keys(expected)));
   });

@@ -84,7 +84,7 @@ describe('the quorum panel’s text on what each side of a partition can do', ()
     expect((await panelText(threeOfFive, {})).cuts.join(' ')).not.toContain('fallback');
   });
 
-  it('lists a side’s sites separately if their regions have different quorums', async () => {
+  it('lists the sites on one side of a partition separately if their regions differ in what they can do', async () => {
     const { cuts } = await panelText(regions, { read: 'LOCAL_ONE', write: 'LOCAL_QUORUM' });
     // The cut leaves one northern host without a LOCAL_QUORUM; the rest of its region still has one.
     expect(cuts[1]).toBe(
@@ -112,7 +112,7 @@ describe('the quorum panel’s text on what each side of a partition can do', ()
     );
   });
 
-  it('calls an unnamed side with many sites “everybody else”', async () => {
+  it('an unnamed side with many sites is called “everybody else”', async () => {
     const worli = [{ id: 'worli', fibres: ['coast-road', 'mahim-causeway'], groups: [] }];
     expect((await panelText({ ...five, cuts: worli }, {})).cuts[0]).toBe(
       'If Worli is cut off: Worli (1 of 5) can neither write nor read; everybody else (4 of 5) can do both.',

@@ -28,7 +28,7 @@ const settingsOf = (house: RenderedApp) =>
   Object.fromEntries(house.state().run.settings.map(({ path, value }) => [path, value]));
 
 describe('the quorum settings panel', () => {
-  it('opens from a button shown only under Tunable and explains the quorum overlap @prove', async () => {
+  it('the panel opens from a button that appears only in Tunable mode, and it explains the quorum overlap @prove', async () => {
     const house = await renderFreePlay();
     expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
     const dialog = await openTunable(house);
@@ -46,7 +46,7 @@ describe('the quorum settings panel', () => {
     );
   });
 
-  it('opens from the menu under CP, and changing a setting switches to Tunable @prove', async () => {
+  it('the panel opens from the menu in CP mode, and changing a setting switches the mode to Tunable @prove', async () => {
     const house = await renderFreePlay();
     openMenu(house);
     click(/^Quorum settings/);
@@ -79,8 +79,7 @@ describe('the quorum settings panel', () => {
     expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
     change(numberOf('Write quorum (W)'), '9');
     expect(settingsOf(house)['services.main.write']).toBe(1);
-    // Changing a setting simulates the run again, and the store's `scenario` shows the change only when that has
-    // finished.
+    // Changing a setting reruns the simulation, and the store's `scenario` changes only when that has finished.
     house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
@@ -124,7 +123,7 @@ describe('the quorum settings panel', () => {
     expect(dialog).toHaveTextContent('Each key has its own N replicas. Shown: those of “wallet”.');
     expect(dialog).toHaveTextContent(/\(\d of 3\)/);
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
-    // Switching to AP keeps N but restores AP's own R and W.
+    // Switching to AP keeps N but restores AP's default R and W.
     house.settleAfter(({ rewinding }) => !rewinding);
     act(() => house.actions.setMode('ap'));
     expect(settingsOf(house)).toEqual({ 'services.main.dynamo.n': 3 });
@@ -133,7 +132,7 @@ describe('the quorum settings panel', () => {
     expect(copies()).toHaveLength(5);
   });
 
-  it('marks the settings that come from the real systems’ defaults when “As shipped” is on @prove', async () => {
+  it('when “As shipped” is on, the panel marks the settings that come from the real systems’ defaults @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
@@ -206,7 +205,7 @@ describe('the quorum settings panel', () => {
 });
 
 describe('a run with custom quorums', () => {
-  it('replays the same interventions under the new quorums and stores them in the link @prove', async () => {
+  it('when the quorums change, the same interventions are replayed and the new quorums are stored in the link @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     house.actions.cut(mumbai.cuts[0]!.fibres);
@@ -223,7 +222,7 @@ describe('a run with custom quorums', () => {
     expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
   });
 
-  it('drops its quorum settings on a switch to AP, and restores them on a switch back to the Tunable mode @prove', async () => {
+  it('a switch to AP drops the custom quorum settings, and a switch back to the Tunable mode restores them @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     change(numberOf('Write quorum (W)'), '4');
@@ -259,7 +258,7 @@ describe('a run with custom quorums', () => {
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
-  it('links to an example where overlapping quorums violate linearizability @prove', async () => {
+  it('the quorum settings link to an example in which overlapping quorums violate linearizability @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');

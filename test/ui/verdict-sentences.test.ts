@@ -98,7 +98,7 @@ describe('the stated cause of a stale read', () => {
   const stale = (after: string): string =>
     `Ravi was shown ₹600, ${after} after Asha’s payment made it ₹500.`;
 
-  test('is replication lag if the update was still in flight', () => {
+  test('if the update was still in flight, the stated cause is replication lag', () => {
     const interventions = [pay(ms(1600), 'asha', 100), check(ms(1610), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('10\u00a0ms'),
@@ -106,7 +106,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('names the cut link in which the update was lost', () => {
+  test('names the cut link that dropped the replication message', () => {
     const interventions = [{ ...cut }, pay(ms(1610), 'asha', 100), check(ms(2000), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('390\u00a0ms'),
@@ -114,7 +114,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('is the partition if the update was never sent', () => {
+  test('the partition is given as the cause if the update was never sent', () => {
     const interventions = [{ ...cut }, pay(ms(2600), 'asha', 100), check(ms(2700), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('100\u00a0ms'),
@@ -122,7 +122,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('lists the cut links if the scenario defines no named cut', () => {
+  test('the explanation lists the cut links one by one if the scenario defines no named partition', () => {
     const fibres = ['western-line', 'airoli', 'sion-panvel-bridge'];
     const west = [{ kind: 'cut', at: ms(1600), fibres } as const];
     const without = { ...mumbai, cuts: [] };
@@ -137,7 +137,7 @@ describe('the stated cause of a stale read', () => {
     );
   });
 
-  test('is message loss if a lossy link dropped the update', () => {
+  test('if a lossy link dropped the update, the stated cause is message loss', () => {
     const lossy = [
       ...settings('transport', 'datagram'),
       ...['western-line', 'airoli'].flatMap((id) => settings(`fibres.${id}.loss`, 1)),
@@ -149,7 +149,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('is a crash if the replica was down when the update was sent', () => {
+  test('the cause is a crash if the replica was down when the update was sent', () => {
     const interventions: Run['interventions'] = [
       { kind: 'crash', at: ms(1190), host: 'andheri' },
       pay(ms(1200), 'asha', 100),
@@ -162,7 +162,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('is the expiry of the hinted handoff window if the replica was unreachable for longer than that window', () => {
+  test('when a replica was unreachable for longer than the hinted handoff window, the explanation says that no hint was kept', () => {
     const forgetful = [
       ...settings('services.main.dynamo.hintWindow', ms(500)),
       ...settings('services.main.dynamo.antiEntropyInterval', 0),
@@ -180,7 +180,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('if the missed payment was never acknowledged, cites an earlier read that saw it instead', () => {
+  test('cites an earlier read that saw the missed payment, if that payment was never acknowledged', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),
@@ -200,7 +200,7 @@ describe('the stated cause of a stale read', () => {
   });
 });
 
-test('explains a double spend and then a write lost to clock skew', () => {
+test('when a run has a double spend and then a write lost to clock skew, each violation gets its own explanation', () => {
   const interventions: Run['interventions'] = [
     { ...cut },
     pay(ms(2600), 'ravi', 100),
@@ -227,7 +227,7 @@ test('explains a double spend and then a write lost to clock skew', () => {
   ]);
 });
 
-test('the stated cause of a violation names the links, replicas and clients even when they are background clients', () => {
+test('the explanation of a violation names the links, replicas and clients involved, even if these are background clients', () => {
   const crowd = (seed: number, until: number) =>
     violationProofs(
       simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed }), ms(until)),
@@ -246,10 +246,7 @@ test('the stated cause of a violation names the links, replicas and clients even
   }
 });
 
-/**
- * These violations occur in no built-in run, so the tests write the histories by hand and feed them to the real checker
- * and metrics.
- */
+/** No built-in run has these violations, so the tests feed hand-written histories to the real checker and metrics. */
 describe('the explanation of a violation in a hand-built history', () => {
   const said = (stage: MeasureHarness): [string, string] => {
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
@@ -259,7 +256,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     return [headline, cause];
   };
 
-  test('describes a client that no longer sees its own payment after a crash', () => {
+  test('the explanation describes a client that no longer sees its own payment after a crash', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.crash(0);
@@ -302,7 +299,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     ]);
   });
 
-  test('blames a race if a read misses a payment although there was no partition and no replication message had been sent', () => {
+  test('if a read misses a payment with no partition and before any replication message is sent, the explanation blames a race', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.check(1);
@@ -320,7 +317,7 @@ describe('the explanation of a violation in a hand-built history', () => {
       'block',
       'Worli could not hear Nariman Point, so the replica that answered Ravi did not know of Asha’s ₹1.',
     ],
-  ])('names the reason for a dropped update: %s', (why, cause) => {
+  ])('the explanation says why a replication message was dropped: %s', (why, cause) => {
     const stage = new MeasureHarness();
     stage.die(stage.send(stage.pay(0), 0, 1), why);
     stage.check(1);

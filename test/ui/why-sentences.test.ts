@@ -48,7 +48,7 @@ test('the explanation of a refusal on the minority side cites the missing majori
   );
 });
 
-test('the explanation of a refusal before the first election cites the missing leader', () => {
+test('when a request is refused before the first election, the explanation says that there was no leader yet', () => {
   const one = only(simulated(runOf({ interventions: [pay(ms(20), 'ravi', 100)] }), ms(2000)));
   expect(one).toMatchObject({ why: 'no-leader', reply: { gathered: { have: 5, need: 3 } } });
   expect(explanationOf(EN, one, 'andheri')).toBe(
@@ -86,7 +86,7 @@ test('the explanation says that nothing was written if a payment timed out befor
   );
 });
 
-test('the explanation says that a timed-out payment may have happened, but only “no answer” for a read', () => {
+test('a timed-out payment is explained as possibly having happened, whereas a timed-out read just says “no answer”', () => {
   const paid = timedOut(pay, ms(5000));
   expect(paid).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
   expect(explanationOf(EN, paid, 'nariman-point')).toBe(
@@ -161,7 +161,7 @@ test('the guided intro’s caption distinguishes a refused first payment from an
   );
 });
 
-test('the free-play caption reports each kind of fault and whether a majority remains', () => {
+test('after the guided intro, the caption reports each kind of fault and whether a majority remains', () => {
   const said = (mode: Mode, acts: readonly Intervention[], until = ms(2600)): string => {
     const run = runOf({ mode, interventions: [...acts] });
     const simulation = simulated(run, until);
@@ -213,7 +213,7 @@ test.each([
     /^(A race|Replication lag), not a partition/,
   ],
 ] as const)(
-  'the explanation names the cause of a two-city double spend at level %s with the interventions %j',
+  'the explanation names the cause of a double spend across two cities (level %s, earlier interventions %j)',
   (level, first, cause) => {
     const run = runOf({
       scenario: 'cassandra-india',

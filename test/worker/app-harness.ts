@@ -150,8 +150,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     tick(elapsedMs);
     frames++;
     while (late[0] && late[0].frame <= frames) mail.push(late.shift()!.deliver);
-    // Deliver the queued worker messages, at most `mailsPerFrame` of them. As in the browser, the app sends the
-    // requests that these replies trigger only in the next frame.
+    // Deliver the queued worker messages. As in a browser, requests that they trigger go out only in the next frame.
     for (let i = 0; i < mailsPerFrame && mail.length > 0; i++) mail.shift()?.();
   };
   const until = (done: (state: State) => boolean, screenMs = 60_000): number => {
@@ -192,7 +191,7 @@ export function freePlay(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-/** Skips the guided intro, with reduced motion, and stops the app when the test ends. */
+/** Opens the app with reduced motion and skips the guided intro. Stops the app when the test ends. */
 export function freshPlay(): AppHarness {
   const harness = openAppHarness({ reducedMotion: true });
   onTestFinished(() => harness.app.stop());

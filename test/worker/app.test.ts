@@ -4,7 +4,7 @@ import { ISLAND, simulated, runOf } from '../engine/runs.ts';
 import { openAppHarness, freePlay, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/** Repeats the guided intro's interventions in free play: a partition, a refused and a successful payment. */
+/** Repeats the guided intro's interventions in free play: a partition, a refused payment and a successful one. */
 function afterCrisis(): AppHarness {
   const harness = freePlay();
   const { actions } = harness.app;
@@ -53,7 +53,7 @@ describe('interventions in free play', () => {
     expect(harness.state().branches.length).toBe(2);
   });
 
-  test('a share link made while the run is being replayed in a new mode omits the outdated hash of the old run', () => {
+  test('while the run is being replayed in a new mode, a share link omits the old run’s outdated hash', () => {
     const harness = afterCrisis();
     harness.app.actions.play(false);
     const hash = () => linkOf(harness).prefixHash;
@@ -67,7 +67,7 @@ describe('interventions in free play', () => {
     expect(hash()).toBe(harness.state().slice.prefixHash);
   });
 
-  test('can be undone, redone and reverted by “Repair all”', () => {
+  test('interventions can be undone and redone, and “Repair all” heals a cut', () => {
     const harness = afterCrisis();
     const { actions } = harness.app;
     actions.undo();
@@ -88,7 +88,7 @@ describe('interventions in free play', () => {
     harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok', 10_000);
   });
 
-  test('undo shows a notice naming the undone intervention', () => {
+  test('undoing an intervention shows a notice that names it', () => {
     const harness = freePlay();
     harness.app.actions.pay('ravi', 300);
     harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
@@ -118,7 +118,7 @@ describe('interventions in free play', () => {
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('the notice for a cut that only reroutes traffic names the detour and the one link left to cut', () => {
+  test('when a cut only reroutes traffic, the notice names the detour and the one link that would complete a partition', () => {
     const harness = freePlay();
     harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
     harness.until((state) => state.notice !== null);
@@ -129,7 +129,7 @@ describe('interventions in free play', () => {
     });
   });
 
-  test('simulated time pauses during a cut gesture', () => {
+  test('simulated time pauses while the user drags across the map to cut links', () => {
     const harness = freePlay();
     harness.app.actions.holdFor(true);
     harness.frame();
@@ -144,7 +144,7 @@ describe('interventions in free play', () => {
 });
 
 describe('playback speed', () => {
-  test('automatic speed slows to about 40 ms per second while a user’s request is in flight', () => {
+  test('while a user’s request is in flight, automatic speed slows to about 40 simulated ms per real second', () => {
     const harness = freePlay();
     harness.app.actions.pay('asha', 50);
     harness.until((state) => state.speed.because === 'hand', 1000);
@@ -170,7 +170,7 @@ describe('playback speed', () => {
     expect(slice.prefixHash).toBe(simulated(run, playhead).prefixHash());
   });
 
-  test('does not jump ahead after the tab was hidden', () => {
+  test('playback does not jump ahead after the tab was hidden', () => {
     const harness = freePlay();
     const before = harness.app.frame()?.time ?? 0;
     harness.frame(60_000);
@@ -202,7 +202,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     expect(receiver.state().slice.traceHash).toBe(sender.state().slice.traceHash);
   });
 
-  test('no intermediate frame is shown while seeking to a link’s time', () => {
+  test('no intermediate frame is shown while seeking to the playback time stored in a share link', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const { playhead } = sender.state();
@@ -226,7 +226,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     expect(receiver.state().slice.time).toBe(playhead);
   });
 
-  test('a pasted link leaves the current run on screen until its seek finishes', () => {
+  test('when a link is pasted, the current run stays on screen until the link’s run has been simulated to its playhead', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ lookMs: 7, frameMs: 200 });
@@ -261,7 +261,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     expect(noticeFor(newer)).toBe('otherRevision');
   });
 
-  test('an invalid link or file shows a notice and keeps the current run', () => {
+  test('opening an invalid link or file shows a notice and keeps the current run', () => {
     const harness = freePlay();
     const { run } = harness.state();
     for (const fragment of ['', 'x', '1.', '1.AAAA', '9.AAAA', `1.${'A'.repeat(20_000)}`]) {
@@ -278,7 +278,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     }
   });
 
-  test('opens scenario files and run files', () => {
+  test('the app can open a scenario file and a saved run file', () => {
     const harness = freePlay();
     const { scenario } = harness.state();
     harness.app.actions.play(false);
@@ -310,7 +310,7 @@ test('a cut’s position along a link is rounded to the nearest thousandth', () 
 });
 
 describe('recovery from a failed simulation worker', () => {
-  test('is replaced when it stops responding, and the new one replays to the same time', () => {
+  test('a worker that stops responding is replaced, and the new one replays to the same time', () => {
     const harness = afterCrisis();
     const { playhead } = harness.state();
     const hash = harness.app.frame()?.prefixHash;
@@ -325,7 +325,7 @@ describe('recovery from a failed simulation worker', () => {
     expect(harness.app.frame()?.prefixHash).toBe(hash);
   });
 
-  test('is replaced at once after a crash, but not after four crashes in a row', () => {
+  test('a crashed worker is replaced at once, but after four crashes in a row the app reports an error', () => {
     const harness = freePlay();
     harness.breakLine();
     expect(harness.workersOpened()).toBe(2);
@@ -334,7 +334,7 @@ describe('recovery from a failed simulation worker', () => {
   });
 });
 
-test('a run at its time limit refuses interventions and offers to start again', () => {
+test('when a run reaches its time limit, the app refuses interventions and offers to start again', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   const link = linkOf(harness);

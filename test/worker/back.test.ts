@@ -39,10 +39,9 @@ vi.mock('../../src/store/app/create-app.ts', () => ({
   }),
 }));
 
-/** Fake browser history entries; `at` is the index of the current entry. */
 let entries: { state: unknown; url: string }[] = [];
 let at = 0;
-/** Pending `history.go` calls, which browsers perform asynchronously. */
+/** The steps of pending `history.go` calls. They are queued because browsers perform them asynchronously. */
 let pendingSteps: number[] = [];
 const show = history.replaceState.bind(history);
 const keep = () => {
@@ -93,7 +92,6 @@ async function load() {
   page.panel = null;
   const app = createBrowserApp();
   const shell = { app } as ShellContext;
-  /** The stack of panels that led to the open panel. */
   let before: readonly PanelId[] = [];
   const wrapper = ({ children }: { readonly children: ReactNode }) =>
     createElement(
@@ -158,7 +156,7 @@ test('Back closes nested panels one at a time, and Forward reopens them', async 
   expect([at, page.panel]).toEqual([0, null]);
 });
 
-test('Back returns from a case study to the gallery and the previous run', async () => {
+test('after a case study is opened from the gallery, Back reopens the gallery and restores the previous run', async () => {
   const { play, open, turn } = await load();
   play('first');
   const close = open('systems');
@@ -216,7 +214,7 @@ test('Back closes a panel, and neither Back nor Forward rewinds the run', async 
   expect(location.hash).toBe('#3');
 });
 
-test('Back after a reload with a panel open does not rewind the run', async () => {
+test('after a reload with a panel open, pressing Back does not rewind the run', async () => {
   const first = await load();
   first.play('1');
   first.open();
@@ -227,7 +225,7 @@ test('Back after a reload with a panel open does not rewind the run', async () =
   expect(location.hash).toBe('#2');
 });
 
-test('closing a panel does not interrupt the guided intro if the intro was started from that panel', async () => {
+test('when the guided intro is started from a panel, closing that panel does not interrupt it', async () => {
   const { play, open } = await load();
   play('1');
   const close = open();
@@ -251,7 +249,7 @@ test('a link followed while a panel is open is loaded, and Back returns to the p
   expect(page.shown).toBe('2');
 });
 
-test('a panel stays open if it is opened before the history.back() that closes the previous panel has taken effect', async () => {
+test('when a panel opens while the previous panel’s `history.back()` is still pending, the new panel stays open', async () => {
   const { play, open } = await load();
   play('1');
   open()();
@@ -276,8 +274,7 @@ test('with presenter view and a comparison both open, Back closes only the one o
   enterOverlay('beside', { close: close.beside });
   go(-1);
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
-  // When the user follows a share link, `close.beside` (which closes the comparison) must not be called again, because
-  // the link itself says which runs to compare.
+  // Following a share link must not close the comparison (`close.beside`), as the link says which runs to compare.
   enterOverlay('beside', { close: close.beside });
   follow('link');
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);

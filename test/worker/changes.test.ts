@@ -25,7 +25,7 @@ const undoableState = ({ run, playhead }: State): unknown => [
 ];
 
 describe('undo and redo of interventions and of changes to mode, settings or seed', () => {
-  test('revert and reapply interventions, mode, settings, seed and restarts in order @prove', () => {
+  test('undo and redo step in order through interventions, restarts and changes of mode, settings or seed @prove', () => {
     const harness = cutOff();
     const { actions } = harness.app;
     const steps: [string, () => void][] = [
@@ -65,7 +65,7 @@ describe('undo and redo of interventions and of changes to mode, settings or see
     }
   });
 
-  test('undoing a mode change restores the previous link', () => {
+  test('undoing a mode change restores the previous share link', () => {
     const harness = cutOff();
     const { actions } = harness.app;
     const link = actions.link({}).fragment;
@@ -75,8 +75,7 @@ describe('undo and redo of interventions and of changes to mode, settings or see
     actions.undo();
     harness.until((state) => state.mode === 'cp' && isShown(state));
     harness.frames(20);
-    // Undo keeps the AP run as a saved branch, which the original link did not have. So compare a link without
-    // branches.
+    // Undo keeps the AP run as a saved branch, which the original link lacked, so compare a link without branches.
     expect(decodeLink(actions.link({ branches: false }).fragment)).toEqual(decodeLink(link));
     expect(harness.address.fragment).toBe(actions.link({}).fragment);
   });
@@ -138,7 +137,7 @@ describe('a replay that takes many frames to reach the playhead', () => {
     );
   });
 
-  test('that restores the saved run after a page reload gives way to a new, empty run if the user cancels it', () => {
+  test('if the user cancels the replay that restores a saved run after a page reload, a new, empty run starts', () => {
     const sender = cutOff();
     sender.app.actions.setSpeed(100);
     sender.app.actions.play(true);
@@ -157,7 +156,7 @@ describe('a replay that takes many frames to reach the playhead', () => {
     expect(harness.state().slice.time).toBeGreaterThanOrEqual(playhead);
   });
 
-  test('keeps the worker responsive when the replay is caused by undoing an old intervention', () => {
+  test('the worker stays responsive during the replay that follows undoing an old intervention', () => {
     const harness = playedLong();
     const { actions } = harness.app;
     actions.undo();

@@ -11,7 +11,10 @@ export interface CheckHarness {
   readonly heard: readonly FromJudge[];
 }
 
-/** The fake wall clock advances `lookMs` each time it is read. */
+/**
+ * Creates a test harness for the history-checking worker. Its fake wall clock advances by `lookMs` each time it is
+ * read.
+ */
 export function openCheckHarness(lookMs = 1000): CheckHarness {
   const heard: FromJudge[] = [];
   let [opened, closed, wall] = [0, 0, 0];
@@ -33,7 +36,7 @@ export function openCheckHarness(lookMs = 1000): CheckHarness {
       ask: (question) => serve(structuredClone(question)),
       close: () => {
         closed++;
-        // Worst case: some browsers also report a closed worker as dead.
+        // Simulate the worst case: some browsers report a worker's death even when it was closed on purpose.
         queueMicrotask(() => died('closed'));
       },
     };

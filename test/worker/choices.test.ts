@@ -91,7 +91,7 @@ it('a case study’s slider shows no selected position if the run’s settings m
 });
 
 it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
-  'in the case study %s, each option of a control can be chosen after any other, and the other controls do not change @prove',
+  'in the case study %s, a control’s options can be chosen in any order, and the other controls do not change @prove',
   (_, record) => {
     for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
       const view = { service, key };
@@ -110,7 +110,7 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
   },
 );
 
-it('changing one control of a preset strategy leaves the other controls unchanged', () => {
+it('when a preset strategy is selected, changing one control leaves the other controls unchanged', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
   const breaker = slidersOf(record, record.scenario).find(({ slider }) => slider === 'breaker')!;
@@ -154,7 +154,7 @@ it.each([
   ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
 ])(
-  'a renamed copy of the case study %s, with its strategy %s written into the scenario, still gets the same UI controls @prove',
+  'when the case study %s is copied under a new name with its strategy %s built in, the copy gets the same UI controls @prove',
   (name, strategy, expected) => {
     const original = recordOf(name).scenario;
     const written = writtenScenario(runOf(recordOf(name), { strategy }));

@@ -1,4 +1,4 @@
-/** Closed and killed workers both release their lock, but only a killed one counts as a failure. */
+/** A worker releases its lock whether it is closed or killed, but only a killed worker counts as a failure. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createBugSearch } from '../../src/store/jobs/bug-search.ts';
 import { createLaboratory } from '../../src/store/jobs/laboratory.ts';
@@ -44,7 +44,7 @@ test('a bug search reports a failure if its worker is killed, but not if it is s
   expect(alive()).toEqual([false, false, false]);
 });
 
-test('a laboratory experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
+test('an experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
   const { store, measure } = createLaboratory(openTrial);
   const now = () => ({ now: store.getState().now, broke: store.getState().broke });
   measure('levels');

@@ -92,7 +92,7 @@ function payWhileCutOff(harness: AppHarness): void {
 }
 
 describe('comparing three runs side by side', () => {
-  test('applies every intervention to each, with the same results as standalone runs @prove', () => {
+  test('applies every intervention to all three runs, with the same results as when each runs alone @prove', () => {
     const harness = compared();
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -182,7 +182,7 @@ describe('comparing three runs side by side', () => {
   });
 });
 
-test('the “As shipped” setting applies only to its own run in a comparison', () => {
+test('in a comparison, the “As shipped” setting (the real systems’ defaults) applies only to the run for which it was set', () => {
   const harness = compared(['cp']);
   harness.app.actions.tune([{ path: 'asShipped', value: true }]);
   rest(harness);
@@ -193,7 +193,7 @@ test('the “As shipped” setting applies only to its own run in a comparison',
 });
 
 describe('an intervention that one compared run would refuse', () => {
-  test('is applied if it has an effect in at least one of the runs', () => {
+  test('the intervention is applied if it has an effect in at least one of the compared runs', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -213,7 +213,7 @@ describe('an intervention that one compared run would refuse', () => {
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('still creates a branch if made in the past, and the old branch keeps the later interventions @prove', () => {
+  test('when made in the past, the intervention still creates a branch, and the old branch keeps the later interventions @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -241,7 +241,7 @@ describe('an intervention that one compared run would refuse', () => {
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('is still applied if a second intervention is made before the side-by-side runs’ workers have replied @prove', () => {
+  test('the intervention is still applied if a second one is made before the compared runs’ workers have replied @prove', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -272,7 +272,7 @@ describe('an intervention that one compared run would refuse', () => {
     }
   });
 
-  test('does not stall the intervention queue if the compared run’s worker dies before replying', () => {
+  test('if the compared run’s worker dies before replying, later interventions are still applied', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -288,7 +288,7 @@ describe('an intervention that one compared run would refuse', () => {
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('applies to no run if it is a request from a client that is still busy in any run', () => {
+  test('if a client is still busy in any of the compared runs, its new request is applied to none of them', () => {
     const harness = compared(['cp']);
     const { actions } = harness.app;
     payWhileCutOff(harness);
@@ -316,7 +316,7 @@ describe('the playhead in a comparison', () => {
     expectMatchesStandalone(harness);
   });
 
-  test('moves all compared runs to the same time when seeking back', () => {
+  test('seeking back moves all compared runs to the same time', () => {
     const harness = compared();
     playUntil(harness, 4 * SECOND);
     harness.app.actions.look(2_345_678);
@@ -357,7 +357,7 @@ test('a compared run that throws reports the failure without blocking playback',
   expectMatchesStandalone(harness);
 });
 
-test('a compared run that throws with a request in flight does not block later interventions', () => {
+test('when a compared run throws an error while a request is in flight, later interventions are not blocked', () => {
   const harness = compared(['cp'], { createSimulation: failsUnderTunable });
   const { actions } = harness.app;
   const [comparedRun] = harness.app.comparedApps();

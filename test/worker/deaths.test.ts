@@ -28,10 +28,7 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 const death = fc.record({
-  /**
-   * `next` is the number of animation frames to play before an intervention is made. `after` is the number of frames
-   * between that intervention and the worker's death.
-   */
+  /** `next` counts the frames before an intervention, and `after` the frames from then until the worker dies. */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),
@@ -77,9 +74,8 @@ test('the run’s state survives workers dying or hanging at random times @prove
   fc.assert(property, { numRuns: RUNS, seed: 6 });
 });
 
-test('recovering a long run reports replay progress and keeps the current time on screen', () => {
-  // With `lookMs: 1`, the fake wall clock advances 1 ms each time the worker reads it. The worker soon uses up its time
-  // budget, so the replay advances only a little per frame.
+test('when a long run is replayed after its worker dies, the app reports progress and keeps the current time on screen', () => {
+  // With `lookMs: 1`, each clock read costs the worker 1 ms of its time budget, so the replay takes many frames.
   const harness = freePlay({ lookMs: 1, mailsPerFrame: 4 });
   harness.app.actions.look(ms(30_000));
   harness.until((state) => state.slice.time === ms(30_000));

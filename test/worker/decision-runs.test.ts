@@ -71,7 +71,7 @@ test('editing the decision grid’s inputs re-simulates only the affected cells'
   expect(state()).toMatchObject({ status: 'running', runs: 0, done: 0 });
 });
 
-test('stopping the comparison of consistency levels closes its workers at once and ignores late replies, and it can resume', async () => {
+test('when stopped, the consistency level comparison closes its workers at once, ignores late replies and can be resumed', async () => {
   const { grid, workers, busy, measure, finish, state } = harness();
   measure();
   for (let i = 0; i < 4; i++) for (const worker of busy()) worker.answer();

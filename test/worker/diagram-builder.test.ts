@@ -77,7 +77,7 @@ describe('the diagram builder', () => {
     expect(buildDiagram(builder, { until: 2_700_000 })).toEqual(fresh(other, { until: 2_700_000 }));
   });
 
-  test('counts every message from 200 clients as drawn or omitted, and caps the number drawn @prove', () => {
+  test('with 200 clients, the number of messages drawn is capped, and every message is counted as either drawn or omitted @prove', () => {
     const run = runOf({ settings: [{ path: 'crowd.size', value: 200 }] });
     const builder = new DiagramBuilder(run, PORTS);
     const all = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'] as const;

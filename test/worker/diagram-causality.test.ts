@@ -91,6 +91,6 @@ test('an event’s causal past and future match the definition of happens-before
     }),
     { numRuns: 2000 },
   );
-  // Both ordered and concurrent pairs must have occurred often.
+  // The test must have checked many pairs of causally ordered events and many pairs of concurrent ones.
   expect(Math.min(led, apart)).toBeGreaterThan(2000);
 });

@@ -11,7 +11,7 @@ const PAYMENTS = [
 ] as const;
 
 describe('the segments of the space-time diagram’s time axis', () => {
-  test('show two payments a minute apart at the same scale, compressing the gap', () => {
+  test('two payments a minute apart are shown at the same scale, and the gap between them is compressed', () => {
     expect(stretchesOf(PAYMENTS, 70_000, SPAN, 0)).toEqual([
       { from: 0, to: 500, width: QUIET },
       { from: 500, to: 600, width: 100 },
@@ -21,14 +21,14 @@ describe('the segments of the space-time diagram’s time axis', () => {
     ]);
   });
 
-  test('omit time before the start of the retained log', () => {
+  test('the time axis omits the time before the start of the retained log', () => {
     expect(stretchesOf(PAYMENTS, 60_150, SPAN, 1000)).toEqual([
       { from: 60_000, to: 60_150, width: 150 },
     ]);
     expect(stretchesOf([], 60_150, SPAN, 1000)).toEqual([]);
   });
 
-  test('keep only the end of a busy period that is longer than the available width', () => {
+  test('when a busy period is longer than the available width, only its end is kept', () => {
     for (let lasts = SPAN + 1; lasts < 2 * SPAN; lasts++) {
       expect(stretchesOf([[0, lasts]], lasts, SPAN, 0)).toEqual([
         { from: lasts - SPAN, to: lasts, width: SPAN },
@@ -36,7 +36,7 @@ describe('the segments of the space-time diagram’s time axis', () => {
     }
   });
 
-  test('are contiguous, fill the width and compress only idle periods', () => {
+  test('the segments are contiguous, fill the width and compress only idle periods', () => {
     const moment = fc.nat(50_000);
     const stretch = fc
       .tuple(moment, fc.nat(400))

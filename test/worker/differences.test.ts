@@ -41,10 +41,7 @@ const linesOf = (operations: ReturnType<typeof differingOperations>): string[] =
     })
     .toSorted();
 
-/**
- * A random request. The two compared histories are generated separately, so the same operation id can mean a different
- * request in each.
- */
+/** A random request. The two histories are generated separately, so one id can mean a different request in each. */
 const asked = fc.record({
   client: fc.integer({ min: 0, max: 2 }),
   at: fc.integer({ min: 1, max: 6 }),
@@ -94,7 +91,7 @@ test('comparing two histories lists exactly the operations whose outcomes differ
   );
 });
 
-test('the diff of two real runs with repairs 200 ms apart matches a brute-force comparison', () => {
+test('for two runs whose partitions heal 200 ms apart, the diff matches a brute-force comparison', () => {
   const crowd: Run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap' });
   const healed = (at: number): Run => ({
     ...crowd,

@@ -26,7 +26,7 @@ function atRest(harness: AppHarness): void {
 }
 
 describe('a run too large for a link', () => {
-  test('is saved to storage without a notice and restored after a reload @prove', () => {
+  test('a run that is too large for a link is saved to storage without a notice, and is restored after a reload @prove', () => {
     const before = freePlay();
     before.app.actions.openFile(JSON.stringify(LARGE));
     before.until((state) => state.scenario.name === 'large');
@@ -49,7 +49,7 @@ describe('a run too large for a link', () => {
     expect(after.state().slice.traceHash).toBe(before.state().slice.traceHash);
   });
 
-  test('is written to storage only once and removed when a smaller run replaces it', () => {
+  test('the run is written to storage only once, and is removed when a smaller run replaces it', () => {
     const saved = new Map<string, string>();
     let written = 0;
     const set = saved.set.bind(saved);
@@ -146,7 +146,7 @@ describe('opening a share link made with another revision of the simulation engi
   };
   const newer = ENGINE_REVISION + 1;
 
-  test('reports how the first violation compares with the original run’s', () => {
+  test('reports when the first violation occurs in the replay and when it occurred in the original run', () => {
     expect(noticeFor(violated, newer, ms(14_100))).toBe(
       'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was 14.1\u00a0s).',
     );
@@ -161,7 +161,7 @@ describe('opening a share link made with another revision of the simulation engi
     );
   });
 
-  test('has a message for every known engine difference', () => {
+  test('the app has a message to describe every known difference between engine revisions', () => {
     const messages: Readonly<Record<EngineDifference, string>> = en.differences;
     const all = ['cp', 'tunable'].flatMap((mode) => {
       const dynamo = { hintWindow: ms(1000), handOffAt: 'interval' as const };
@@ -200,7 +200,7 @@ describe('opening a share link made with another revision of the simulation engi
     );
   });
 
-  test('says that the run is identical if its hash matches', () => {
+  test('the app says that the run is identical if its hash matches the one in the link', () => {
     const harness = openAppHarness({});
     const simulation = simulated(clean, ms(3500));
     const link = { playhead: ms(3500), prefixHash: simulation.prefixHash() };
@@ -212,7 +212,7 @@ describe('opening a share link made with another revision of the simulation engi
     );
   });
 
-  test('is upgraded to the current revision, including in links shared from it', () => {
+  test('the run is upgraded to the current engine revision, and links shared from it use that revision', () => {
     const harness = opened(violated, newer, null);
     expect(harness.state().run.engineRevision).toBe(ENGINE_REVISION);
     expect(linkOf(harness).run.engineRevision).toBe(ENGINE_REVISION);

@@ -5,10 +5,7 @@ import { ISLAND, ms, runOf } from '../ui/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/**
- * Wraps a simulation so that it throws when run to time `end`. It also throws 500 ms after a payment of ₹13, which lets
- * a test trigger the failure with an intervention.
- */
+/** Makes a simulation throw at time `end`, or 500 ms after a payment of ₹13, so that an intervention can trigger it. */
 function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Simulation {
   let poison = poisonedAt;
   const own: Partial<Simulation> = {
@@ -57,7 +54,7 @@ const broken: Run = runOf({ seed: BROKEN_SEED });
 
 describe('a run whose simulation throws', () => {
   test.each([0, ms(3000), ms(7000)])(
-    'at %i µs is replaced by the previous run, with a notice',
+    'if it throws at %i µs, the app returns to the previous run and shows a notice',
     (end) => {
       const harness = cutOff(engineThatBreaks(end));
       const { run } = harness.state();
@@ -83,7 +80,7 @@ describe('a run whose simulation throws', () => {
     expect(harness.state().run).toEqual(run);
   });
 
-  test('is replaced by a fresh run if it was opened from a URL', () => {
+  test('if the run was opened from a URL, it is replaced by a fresh run', () => {
     const sender = openAppHarness();
     sender.app.actions.openFile(JSON.stringify(broken));
     sender.until((state) => state.run.seed === BROKEN_SEED);
@@ -94,7 +91,7 @@ describe('a run whose simulation throws', () => {
     expect(harness.state().run.seed).not.toBe(BROKEN_SEED);
   });
 
-  test('reports a crash and stops retrying if the fallback runs throw too', () => {
+  test('if the runs loaded in its place also throw, the app reports a crash and stops retrying', () => {
     const harness = openAppHarness({
       createSimulation: () => {
         throw new Error('cannot be made');
@@ -117,7 +114,7 @@ describe('a run that needs the lazy-loaded part of the simulation engine', () =>
     settled(harness);
   };
 
-  test('reports a failed download, restores the previous run and succeeds on retry @prove', async () => {
+  test('if the download fails, the app reports it and restores the previous run, and a retry succeeds @prove', async () => {
     let fetch: () => Promise<typeof createSimulation> = down;
     const harness = freePlay({ loadFullEngine: () => fetch() });
     const { run } = harness.state();

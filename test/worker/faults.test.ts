@@ -18,8 +18,7 @@ const FAULTS: readonly UntimedIntervention[] = [
   { kind: 'move', client: 'asha', host: 'vashi' },
 ];
 
-// The fake wall clock advances by 1 s each time it is read, so the worker never holds back a run summary for being too
-// soon after the last.
+// The fake wall clock advances 1 s each time it is read, so the worker never throttles a run summary.
 const hosted = () => hostOf(runWith('ap', [], 3), clockOf(1000));
 
 test.each(FAULTS)(

@@ -8,10 +8,7 @@ import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, hostOf, clockOf } from './opening-run.ts';
 
-/**
- * A `RunHost` that includes the event log in its frames. Its fake wall clock jumps 250 ms on every reading, so rate
- * limiting never delays an update.
- */
+/** A `RunHost` that sends the event log. Its fake clock jumps 250 ms per reading, so rate limits never delay updates. */
 function watched(run: Run, wallMs = clockOf(250)): RunHost {
   const host = hostOf(run, wallMs);
   host.watch(true);
@@ -31,7 +28,7 @@ function feedAt(host: RunHost, time: number): readonly LogEvent[] {
 const TIMES = [900_000, 1_100_000, 1_900_000, 2_200_000, 2_450_000, 3_050_000, 3_900_000];
 
 describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode) => {
-  test('matches an uninterrupted run after seeks in any order', () => {
+  test('after seeks in any order, the event log matches that of an uninterrupted run', () => {
     const host = watched(runWith(mode));
     for (const index of [6, 0, 3, 5, 1, 4, 2]) {
       const time = TIMES[index] ?? 0;
@@ -104,7 +101,7 @@ describe('the worker’s updates for the event log and inspector panels', () => 
     expect([after.feed, after.inside]).toEqual([null, null]);
   });
 
-  test('are sent at most five times a second, and the final one is exact', () => {
+  test('updates are sent at most five times a second, and the final one is exact', () => {
     let wall = 0;
     const host = watched(runWith('cp'), () => wall);
     const sent: number[] = [];

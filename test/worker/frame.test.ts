@@ -46,7 +46,7 @@ test('a frame round-trips through encoding and decoding', () => {
   );
 });
 
-test('encoding reuses a large enough buffer regardless of its old contents', () => {
+test('encoding a frame reuses a buffer that is large enough, regardless of its old contents', () => {
   fc.assert(
     fc.property(frame, frame, (first, second) => {
       const block = encodeFrame(first);

@@ -81,7 +81,7 @@ test('each side of a partition keeps its fill pattern in every mode, while what 
   ]);
 });
 
-test('under Tunable, a side’s availability follows the consistency levels', () => {
+test('in `tunable` mode, what each side of a partition can serve depends on the consistency levels', () => {
   const main = { ...mumbai.services['main']!, read: 'ONE' as const, write: 'ONE' as const };
   const weak = { ...mumbai, services: { main } };
   const all = { ...mumbai, services: { main: { ...main, write: 'ALL' as const } } };
@@ -91,7 +91,7 @@ test('under Tunable, a side’s availability follows the consistency levels', ()
   expect(statements(all)).toEqual(['only-checks', 'only-checks']);
 });
 
-test('under AP, a side is labelled as answering on its own only if its consistency levels allow it', () => {
+test('under AP, a partition side is labelled as answering on its own only if it can meet the consistency levels', () => {
   const statements = (changes: Partial<ServiceSettings>): string[] => {
     const main = { ...mumbai.services['main']!, ...changes };
     const scenario = { ...mumbai, services: { main } };
@@ -100,8 +100,7 @@ test('under AP, a side is labelled as answering on its own only if its consisten
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
   expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
-  // With N = 3, the northern side of the partition has only one of the key's replicas, so it can reach W = 2 only with
-  // a sloppy quorum.
+  // With N = 3, the northern side has just one of the key's replicas, so it reaches W = 2 only with a sloppy quorum.
   const three = { write: 'TWO', dynamo: { n: 3 } } as const;
   expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
@@ -111,7 +110,7 @@ test('under AP, a side is labelled as answering on its own only if its consisten
   ]);
 });
 
-test('under Raft, a side’s majority counts the current voters', () => {
+test('under Raft, whether a side of a partition has a majority is decided by the current voters only', () => {
   const main: ServiceSettings = {
     ...mumbai.services['main']!,
     raft: { members: ['nariman-point', 'worli', 'vashi'] },
@@ -197,7 +196,7 @@ test.each([
   ['EACH_QUORUM', 'cannot-decide', 'cannot-decide'],
   ['ALL', 'cannot-decide', 'cannot-decide'],
 ] as const)(
-  'with Delhi partitioned at level %s, Delhi’s status is %s and the other side’s is %s',
+  'at consistency level %s with Delhi cut off, Delhi’s status is `%s` and the other side’s is `%s`',
   (level, delhi, others) => {
     const scenario = under({ read: level, write: level });
     expect(sidesIn(scenario, delhiOff).map(({ statement }) => statement)).toEqual([delhi, others]);
@@ -217,7 +216,7 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
 
-test('resolves each level to a required count and a scope: all replicas, own region or every region', () => {
+test('each consistency level resolves to a replica count and a scope: anywhere, in the client’s region, or in every region', () => {
   const asks = (read: ConsistencyLevelName, write: ConsistencyLevelName) =>
     levelsOf(under({ read, write }), 'tunable');
   expect(asks('QUORUM', 'ALL')).toEqual({
@@ -241,7 +240,7 @@ test('resolves each level to a required count and a scope: all replicas, own reg
   });
 });
 
-test('a side’s predicted availability matches the simulated payments for every consistency level @prove', () => {
+test('for every consistency level, the predicted availability of a partition side matches the outcome of simulated payments @prove', () => {
   const level = fc.constantFrom<ConsistencyLevelName>(
     'ONE',
     'TWO',
@@ -292,8 +291,7 @@ test('a side’s predicted availability matches the simulated payments for every
             expect(here).not.toContain(false);
           } else if (statement !== 'none') expect(here).not.toContain(true);
         }
-        // 'can-decide' marks the only side of the partition that accepts writes. So at most one side has it, and no
-        // other side is then marked 'answers-alone'.
+        // 'can-decide' marks the only side that accepts writes, so no other side may have it or 'answers-alone'.
         const deciding = groups.filter(({ statement }) => statement === 'can-decide');
         const alone = groups.filter(({ statement }) => statement === 'answers-alone');
         expect(deciding.length).toBeLessThan(2);

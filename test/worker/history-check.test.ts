@@ -26,7 +26,7 @@ const atRest = ({ progress, again }: HistoryCheckState): boolean =>
   progress === null && again === null;
 
 describe('checking a history file', () => {
-  test('gives a verdict per history and the line number of a malformed one', async () => {
+  test('gives a verdict for each history and reports the line number of a malformed one', async () => {
     const judge = createHistoryCheck(openCheckHarness().open);
     judge.check(fileOf(`${line('good', 1)}${line('stale', 0)}${line('half', 1).slice(0, 40)}\n`));
     expect(judge.store.getState().progress).not.toBeNull();
@@ -53,8 +53,7 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // The history reads nil after a write. Jepsen's register model allows that, but under the plain `register` model it
-    // is a stale read.
+    // The history reads nil after a write. Jepsen's register model allows that; the plain `register` model does not.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });

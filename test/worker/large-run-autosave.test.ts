@@ -41,7 +41,7 @@ function openTab(storage: Storage, tab: Storage) {
   };
 }
 
-/** if the storage shared by all tabs is full, a tab still keeps its own run, and the older run stored there is cleared */
+/** A storage capacity too small to hold the saved run. */
 const FULL = 1_000;
 
 test('if storage shared by all tabs is full, the run is saved in the tab’s own storage and the older shared run is cleared', () => {
@@ -68,15 +68,14 @@ test('a tab whose run is small enough to save as a link does not delete a large 
   expect(shared.getItem('cap-local-run')).toBe(kept);
 });
 
-test('of two tabs’ runs, a newly opened tab restores the one whose playback position changed most recently', () => {
+test('when two tabs have saved runs, a new tab restores the run whose playhead moved most recently', () => {
   const shared = storageOf();
   const [first, second] = [openTab(shared, storageOf()), openTab(shared, storageOf())];
   const anotherDay = () => openTab(shared, storageOf()).left();
   first.save(7, 5_000_000);
   second.save(8, 1_000_000);
   expect(anotherDay()).toEqual({ seed: 8, playhead: 1_000_000 });
-  // The first tab saves again at an unchanged playhead. That must not overwrite the run that the second tab saved more
-  // recently.
+  // The first tab saves again at an unchanged playhead. That must not overwrite the second tab's more recent run.
   first.save(7, 5_000_000);
   expect(anotherDay()).toEqual({ seed: 8, playhead: 1_000_000 });
   first.save(7, 6_000_000);

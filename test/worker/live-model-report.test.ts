@@ -68,7 +68,7 @@ test('the consistency report is recomputed only after new operations', async () 
 });
 
 test.each([1, 2])(
-  'the live consistency report tries a second time, and no more, to start its worker (failed starts: %i)',
+  'if its worker fails to start, the live consistency report retries exactly once (failed starts: %i)',
   async (missing) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

@@ -78,7 +78,7 @@ function opened() {
 }
 
 describe('the worker lazy-loading the full engine, which adds the protocols and features beyond plain Raft', () => {
-  test('is not needed for a built-in Raft run', () => {
+  test('the full engine is not fetched for a built-in Raft run', () => {
     const { hear, said, fetches } = opened();
     hear(load(1, plain));
     hear(frame(1));
@@ -86,7 +86,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     expect(fetches()).toBe(0);
   });
 
-  test('starts in the background at the first link cut, and is retried at the next cut if it failed', async () => {
+  test('the download starts in the background at the first link cut and, if it fails, is retried at the next cut', async () => {
     const { hear, said, settle, fetches } = opened();
 
     hear(load(1, plain));
@@ -105,7 +105,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     expect(said()).toEqual(['loaded 2']);
   });
 
-  test('delays a mid-run mode switch until the engine has loaded', async () => {
+  test('a mid-run mode switch waits until the full engine has loaded', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, plain));
     hear(frame(1));
@@ -119,13 +119,13 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     expect(said()).toEqual(['intervened 1', 'frame 1']);
   });
 
-  describe('is triggered by a mode switch in a run that so far needed only Raft', () => {
+  describe('when a Raft-only run gets a mode switch, the full engine is loaded', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, question: 1, time: at };
     const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
-    test('through interventions that it copies from a run in the side-by-side view', async () => {
+    test('the worker loads the full engine when it copies a mode switch from a run in the side-by-side view', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });
@@ -134,7 +134,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
       expect(said()).toEqual(['loaded 1', 'fetching 1', 'intervened 1', 'frame 1']);
     });
 
-    test('when the mode switch is waiting on the loaded run’s redo stack', async () => {
+    test('the full engine is loaded when the mode switch is waiting on the run’s redo stack', async () => {
       const { hear, said, settle } = opened();
       hear({ type: 'load', runId: 1, checkpoint: withRedo });
       await settle('comes');
@@ -143,7 +143,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'intervened 1', 'frame 1']);
     });
 
-    test('when the switch arrives in a checkpoint that continues a run which the worker has already loaded', async () => {
+    test('the full engine is loaded when a checkpoint continues an already loaded run and contains a mode switch', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
@@ -152,7 +152,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('that is in the redo stack of a checkpoint, when that checkpoint continues a run the worker has already loaded', async () => {
+    test('the full engine is loaded when a checkpoint continues an already loaded run and has a mode switch on its redo stack', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });
@@ -164,7 +164,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     });
   });
 
-  test('queues messages received meanwhile and handles them in order', async () => {
+  test('queues the messages that arrive while the engine loads, then handles them in order', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));
@@ -181,7 +181,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     expect(fetches()).toBe(1);
   });
 
-  test('reports a failed fetch, handles the queued messages and retries on the next load', async () => {
+  test('after a failed fetch, reports the failure, handles the queued messages and fetches again for the next run', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));
@@ -196,7 +196,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     expect(fetches()).toBe(2);
   });
 
-  test('does not let a malformed run affect other runs', () => {
+  test('a malformed run does not stop other runs from loading', () => {
     const { hear, said } = opened();
     hear(load(1, JSON.parse('null') as Run));
     hear(load(2, plain));
@@ -226,7 +226,7 @@ describe('the engine client while its worker is still downloading the full engin
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('allows the worker the longer startup timeout, even if it is fetching code for a run that has since been replaced', async () => {
+  test('the worker gets the longer startup timeout, even if the run that needed the download has since been replaced', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));

@@ -82,7 +82,7 @@ test('the longer the history, the fewer simulation snapshots (keyframes) are kep
   expect([0, 90_000, 200_000, 300_000, 900_000].map(keptAt)).toEqual([48, 48, 26, 6, 6]);
 });
 
-test('the worker timeout grows with the size of the history', () => {
+test('the time allowed for the worker to reply grows with the size of the history', () => {
   const hearers: Parameters<OpenChannel>[0][] = [];
   const openChannel: OpenChannel = (hear) => {
     hearers.push(hear);

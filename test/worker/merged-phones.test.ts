@@ -16,7 +16,6 @@ const act = (at: number, client: string, key: string, name: string, fields: Chan
     act: { kind: 'change', key, change: { kind: 'act', name, fields } },
   }) as const;
 
-/** The scenario with only its user-controlled clients and no timeline. */
 const friends: Scenario = {
   ...merging,
   timeline: [],
@@ -63,7 +62,7 @@ test('a replica of mergeable data is stale only if it lacks another replica’s 
   expect(both.stale).toEqual([true, true, true]);
 });
 
-test('a client shows outcomes only for the key being viewed', () => {
+test('a client’s card shows the outcome of its last request only if that request was for the key being viewed', () => {
   const said: Intervention = {
     kind: 'invoke',
     at: 3 * SECOND,

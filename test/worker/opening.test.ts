@@ -63,7 +63,7 @@ function playThrough(
   return seen;
 }
 
-test('with reduced motion, every press of Next advances the guided intro, however early it comes', () => {
+test('with reduced motion, every press of Next advances the guided intro, even if the worker is still catching up', () => {
   const harness = openAppHarness({ reducedMotion: true });
   const { proceed } = harness.app.actions;
   harness.until(({ slice }) => slice.time > 0);
@@ -79,7 +79,7 @@ test('with reduced motion, every press of Next advances the guided intro, howeve
 });
 
 describe('the guided intro, played with its fixed random seed', () => {
-  test('behaves as each step’s caption says @prove', () => {
+  test('the run does what each step’s caption says @prove', () => {
     const harness = openAppHarness();
     const { actions } = harness.app;
     let screen = 0;
@@ -242,7 +242,7 @@ describe('user input during the guided intro', () => {
     }
   });
 
-  test('accepts a cut of other links than the suggested ones, if it leaves the client Asha in the minority partition', () => {
+  test('the intro accepts a cut of links other than the suggested ones, if it leaves the client Asha on the minority side', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.
@@ -257,7 +257,7 @@ describe('user input during the guided intro', () => {
     expect(facts.oneStory).toBe(true);
   });
 
-  test('after 8 s without input, the prompt repeats instead of advancing @prove', () => {
+  test('after 8 s without input, the intro repeats its prompt instead of advancing @prove', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     harness.until((state) => state.nudge, 8100);
@@ -301,14 +301,13 @@ describe('user input during the guided intro', () => {
     expect(state().openingStep).toBe('settled');
   });
 
-  test('in presenter view each press advances one caption, and undo goes back one @prove', () => {
+  test('in presenter view, each press of Next advances one caption, and undo goes back one @prove', () => {
     const harness = openAppHarness();
     const { app, state, until } = harness;
     app.store.setState({ led: true });
     const shown = () => {
       until(({ asked }) => asked !== null);
-      // Run more frames, so that the worker's pending updates arrive. The guided intro is waiting for a button press,
-      // so it stays on the same step.
+      // Let the worker's pending updates arrive. The intro stays on its step, as it is waiting for a button press.
       harness.frames(40);
       const { openingStep, asked, mode, playhead, slice } = state();
       const cuts = Object.keys(slice.cuts).length;
@@ -350,7 +349,7 @@ describe('user input during the guided intro', () => {
     expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
   });
 
-  test('can restart, pause and skip the guided intro @prove', () => {
+  test('the user can restart, pause and skip the guided intro @prove', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
     harness.app.actions.startAgain();

@@ -79,8 +79,7 @@ describe('the chart line that shows the same run under another consistency mode'
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
       expect(metricsOf(harness.state().slice)).toEqual(drawn);
-      // After the user changes the mode, the metrics of the previous mode (`own`) must at once become the chart's
-      // comparison line.
+      // After a mode change, the previous mode's metrics (`own`) must at once become the chart's comparison line.
       if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
     },
   );
@@ -91,22 +90,19 @@ describe('the chart line that shows the same run under another consistency mode'
     ['within another page', {}, { embedded: true }],
     ['on one core', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
-  ])(
-    'the dashboard’s line for the mode that is not selected appears within a second %s, and keeps up with playback @prove',
-    (_, link, options) => {
-      const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
-      app.actions.setSpeed(1);
-      app.actions.play(true);
-      until(({ otherMode }) => otherMode !== null, 600);
-      until(({ playhead, otherMode }) => {
-        expect(playhead - otherMode!.metrics.time).toBeLessThan(ms(1000));
-        return playhead > AT;
-      });
-      expectOwnRun(state());
-    },
-  );
+  ])('appears within a second %s, and keeps up with playback @prove', (_, link, options) => {
+    const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
+    app.actions.setSpeed(1);
+    app.actions.play(true);
+    until(({ otherMode }) => otherMode !== null, 600);
+    until(({ playhead, otherMode }) => {
+      expect(playhead - otherMode!.metrics.time).toBeLessThan(ms(1000));
+      return playhead > AT;
+    });
+    expectOwnRun(state());
+  });
 
-  test('the dashboard’s line for the mode that is not selected appears in free play, but not during the guided intro', () => {
+  test('appears after the guided intro, but not during it', () => {
     const harness = openAppHarness({ device: LAPTOP });
     harness.frames(40);
     expect(harness.state().otherMode).toBeNull();
@@ -125,14 +121,14 @@ describe('the chart line that shows the same run under another consistency mode'
     ['a press on Tunable', ({ app }) => app.actions.setMode('tunable'), 'cp'],
     ['another R', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
     ['a new start', ({ app }) => app.actions.startAgain(), 'ap'],
-  ])('updates after %s and never shows the previous run @prove', (_, change, mode) => {
+  ])('after %s, the line updates and never shows the previous run @prove', (_, change, mode) => {
     const harness = open({}, { besideFrames: 2 });
     harness.frames(40);
     change(harness);
     expectToFollow(harness, mode);
   });
 
-  test('stays visible through an intervention, a switch to Tunable mode and a change of the read quorum @prove', () => {
+  test('the line stays visible after an intervention, a switch to Tunable mode and a change of the read quorum @prove', () => {
     const harness = open();
     harness.frames(40);
     const { actions, store } = harness.app;
@@ -168,7 +164,7 @@ describe('the chart line that shows the same run under another consistency mode'
     }
   });
 
-  test('recovers silently when its worker dies @prove', () => {
+  test('when its worker dies, the line recovers without showing a notice @prove', () => {
     const harness = open();
     harness.frames(40);
     harness.breakLine();
@@ -177,7 +173,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expect(harness.state().notice?.key).not.toBe('workerReplaced');
   });
 
-  test('the dashboard’s line for the mode that is not selected retries after its code fails to download', async () => {
+  test('if the code that computes the line fails to download, the download is retried and the line appears', async () => {
     let isOnline = false;
     const loadFullEngine = () =>
       isOnline ? Promise.resolve(createSimulation) : Promise.reject(new Error('offline'));
@@ -192,7 +188,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expect(harness.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
   });
 
-  test('is computed under heavy traffic if the device has two CPU cores, but not if it has only one @prove', () => {
+  test('under heavy traffic, the line is computed on a device with two CPU cores but not on a device with one @prove', () => {
     const link = { run: withClients(200), playhead: ms(1500) };
     expectToFollow(open(link), 'ap');
     const single = open(link, { device: { hardwareConcurrency: 1 } });
@@ -209,7 +205,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['in the opening', ({ app }) => app.actions.startOpening()],
     ['on the page of upi', ({ app }) => app.actions.openStage('upi')],
     ['on the page of paytm', ({ app }) => app.actions.openStage('paytm')],
-  ])('is hidden in this situation: %s', (_, enter) => {
+  ])('the line is hidden when the app is %s', (_, enter) => {
     const harness = open();
     harness.frames(40);
     enter(harness);
@@ -218,7 +214,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expect(harness.state().otherMode).toBeNull();
   });
 
-  test('can be switched off, so that its worker is not started @prove', () => {
+  test('when the line is switched off, its worker is not started @prove', () => {
     const harness = open();
     harness.frames(40);
     harness.app.actions.setShowOtherMode(false);
@@ -231,7 +227,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expectToFollow(again, 'ap');
   });
 
-  test('the dashboard’s line for the mode that is not selected is on by default if an older version saved the preferences', () => {
+  test('the line is on by default if the preferences were saved by an older version', () => {
     const saved = new Map([['cap-local', '{"language":"hi","openingSeen":true}']]);
     expect(open({}, { saved }).state()).toMatchObject({ language: 'hi', showOtherMode: true });
   });
@@ -261,7 +257,7 @@ describe('a run that has to be replayed from the start', () => {
     expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
   }
 
-  test('updates the charts five times a second after opening a link or changing mode or settings @prove', () => {
+  test('the charts update five times a second during the replay that follows opening a link or changing mode or settings @prove', () => {
     const harness = openAppHarness({ fragment: fragmentOf({ run: RUN, playhead: FAR }), ...SLOW });
     expectToFill(harness);
     harness.app.actions.setMode('tunable');
@@ -294,7 +290,7 @@ describe('a run that has to be replayed from the start', () => {
     ['another seed', ({ app }) => app.actions.anotherSeed()],
     ['other traffic', ({ app }) => app.actions.refit('crowd.size', 4)],
   ])(
-    'keeps the timeline’s length when %s is chosen after seeking back, and after undoing and redoing that choice @prove',
+    'if the user seeks back and chooses %s, the timeline keeps its length, even after undo and redo @prove',
     (_, change) => {
       const harness = open();
       harness.app.actions.look(ms(2000));

@@ -28,7 +28,7 @@ const early: Run = {
 };
 const handsOff = { measure: 'unanswered', service: 'orders', strategy: 'hands-off' } as const;
 
-it('a cached run under another strategy continues as time advances, and restarts when time goes back', () => {
+it('the cached run of another strategy is continued when time advances, and restarted when time goes back', () => {
   const cache = new OtherRunCache();
   const others = [6, 9, 7].map((seconds) => {
     const simulation = simulated(early, seconds);
@@ -42,7 +42,7 @@ it('a cached run under another strategy continues as time advances, and restarts
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('a metric that reruns the simulation under another strategy keeps the run’s settings, except conflicting ones', () => {
+it('when a metric reruns the simulation under another strategy, it keeps the run’s settings unless they conflict', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];
@@ -51,7 +51,7 @@ it('a metric that reruns the simulation under another strategy keeps the run’s
   expect(value(handsOff)).toBeGreaterThan(value(own)! + 10);
 });
 
-it('a metric’s `last` option restricts it to recent operations, and its `times` option scales it', () => {
+it('a metric’s `last` option restricts it to recent operations, and the `times` operator multiplies it', () => {
   const simulation = simulated(early, 6);
   const recent = simulation.history.filter(
     ({ invokedAt, outcome }) => outcome !== null && invokedAt >= 4 * SECOND,
@@ -62,7 +62,7 @@ it('a metric’s `last` option restricts it to recent operations, and its `times
 });
 
 it.each(whatif.grid!.columns)(
-  'in the grid of strategies by scenario variants, a cell in the column %s opens a run of that variant',
+  'in the grid of strategies and scenario variants, each cell opens a run of its column’s variant: %s',
   (variant) => {
     const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
     expect(run.scenario).toBe('whatif');
@@ -74,7 +74,7 @@ it.each(whatif.grid!.columns)(
 );
 
 it.each([whatif, monsoon])(
-  'removing the clients that have no workload from $scenario.name does not change the run’s trace hash',
+  'in $scenario.name, removing the clients that have no workload does not change the trace hash',
   (system) => {
     const clients = system.scenario.clients.filter(({ workload }) => workload);
     expect(clients.length).toBeLessThan(system.scenario.clients.length);

@@ -5,10 +5,7 @@ import type { OperationRecord, Run } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-/**
- * The test ignores reads within this time of the start or end of the partition, because such a read may overlap that
- * moment.
- */
+/** Reads this close to the start or end of the partition are ignored, because they may overlap that moment. */
 const PATIENCE = SECOND;
 const TURNS = [20, 40].map((at) => at * SECOND);
 
@@ -23,7 +20,7 @@ const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
   TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
 
 test.each(['cut-cp', 'cut-dark'])(
-  'the read results that the map shows for each replica match the actual replies in %s @prove',
+  'in the run %s, the read results that the map predicts for each replica match the actual replies @prove',
   (name) => {
     const run = runOf(name);
     const over = simulated(run, 60 * SECOND);
@@ -33,8 +30,7 @@ test.each(['cut-cp', 'cut-dark'])(
       simulation.runUntil(invokedAt);
       const predicted = simulation.looks('boards', op.key)[replica]!;
       if ((predicted !== null) !== (outcome === 'ok')) return true;
-      // The predicted and actual staleness of the read may differ by up to 200 ms, because a heartbeat can reach the
-      // replica while the read is in flight.
+      // Allow 200 ms between predicted and actual staleness, since a heartbeat can arrive during the read.
       return Math.abs((predicted?.age ?? 0) - (reply?.age ?? 0)) > 200_000;
     });
     expect(looks.length).toBeGreaterThan(300);

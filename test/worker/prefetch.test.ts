@@ -14,10 +14,7 @@ import type { AppHarnessOptions } from './app-harness.ts';
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/**
- * The fake wall clock advances by this many ms each time it is read. That makes the run seem slow enough for the app to
- * simulate the other modes in advance.
- */
+/** Fake wall-clock ms per clock read. The run then seems slow enough that the app simulates other modes in advance. */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -53,7 +50,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
 /** The state without `otherMode` (the other mode's chart line), which a data-saving device does not compute. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
-/** Once the other modes are prefetched, cuts the network at an earlier time and returns to `AT`. */
+/** Waits until the other modes are prefetched, cuts the network at an earlier time, then seeks back to `AT`. */
 function cutInThePast({ app, rest, until }: ReturnType<typeof openAtRest>): void {
   rest();
   app.actions.look(ms(3000));
@@ -82,7 +79,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('appears on screen first when selected, before the URL is updated or the workers are given new runs', () => {
+  test('when the user selects it, the mode is displayed before the URL is updated or the workers get new runs', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -101,7 +98,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().slice).toBe(slice);
   });
 
-  test('appears at once when switched to after a pause, and within 64 ms when switches follow each other immediately @prove', () => {
+  test('switching to the mode is instant after an idle period, and takes at most 64 ms right after another switch @prove', () => {
     const { state, rest, choose, begun } = openAtRest();
     for (const mode of ['ap', 'cp', 'tunable', 'ap', 'tunable', 'cp', 'ap'] as const) {
       rest();
@@ -121,7 +118,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     ['takes it back', ({ app }) => app.actions.undo()],
     ['takes another seed', ({ app }) => app.actions.anotherSeed()],
   ])(
-    'gives the same result as without prefetching if the user %s before the first frame is drawn',
+    'if the user %s before the first frame is drawn, the result is the same as without prefetching',
     (_, act) => {
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
         const harness = openAtRest({ device });
@@ -135,7 +132,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     },
   );
 
-  test('is not shown if it was prefetched for a different time', () => {
+  test('a prefetched run is not shown if it was simulated to a different playhead time', () => {
     const { app, state, until, rest, choose } = openAtRest({ besideFrames: 5 });
     rest();
     app.actions.look(ms(2000));
@@ -144,7 +141,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('is never shown without the latest intervention, however late its worker replies @prove', () => {
+  test('the prefetched run is never shown without the latest intervention, however late its worker replies @prove', () => {
     // Try several delays, so that one falls while the prefetching worker has yet to apply the intervention.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
@@ -157,7 +154,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     }
   });
 
-  test('shows its own events in an open event log once the user switches to that mode', () => {
+  test('after a switch to the prefetched mode, an open event log shows that mode’s events', () => {
     const { app, state, rest } = openAtRest();
     app.actions.openPanel('feed');
     rest();
@@ -166,7 +163,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().feed?.lines).toEqual(simulated({ ...RUN, mode: 'ap' }, AT).chronicle);
   });
 
-  test('clears the previous mode’s metrics as soon as it is shown @prove', () => {
+  test('switching to the prefetched mode clears the previous mode’s metrics at once @prove', () => {
     const fragment = fragmentOf({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment });
     app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
@@ -178,7 +175,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().timelineResults?.readings).toBeTruthy();
   });
 
-  test('supports seeking back and undo without a replay', () => {
+  test('after the mode is selected, seeking back and undo work without simulating the run again from the start', () => {
     const { app, state, until, rest, choose, begun } = openAtRest();
     rest();
     choose('ap');
@@ -196,7 +193,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test.each(['before', 'with'])(
-    'updates the replica inspector when that is opened %s the mode change',
+    'the replica inspector shows the new mode’s state if it is opened %s the mode change',
     (when) => {
       const { app, state, rest } = openAtRest();
       if (when === 'before') app.actions.openPanel('inspector');
@@ -209,7 +206,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   );
 
   test.each(['before', 'with'])(
-    'displays the key that the user selected, when the selection was made %s the mode change',
+    'the user’s selected key is displayed if it was selected %s the mode change',
     (when) => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
@@ -243,8 +240,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       const { app, state, rest, until } = openAtRest({
         createSimulation: (run) => failing(createSimulation(run)),
       });
-      // Open the inspector panel so that the failure occurs as soon as the mode is chosen: with that panel open, a mode
-      // change queries the worker immediately.
+      // An open inspector queries the worker on a mode change, so the failure occurs as soon as the mode is chosen.
       if (when === 'with the press') app.actions.openPanel('inspector');
       rest();
       fails = true;
@@ -256,7 +252,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     },
   );
 
-  test('keeps up with the current time during playback', () => {
+  test('the prefetched run keeps up with the current time during playback', () => {
     const { app, state, until, choose, begun } = openAtRest();
     app.actions.setSpeed(1);
     app.actions.play(true);
@@ -269,7 +265,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test.each([0, 100])(
-    'is simulated again after an intervention at an earlier time, and is correct if selected %i frames later',
+    'an intervention in the past makes the run be simulated again, and selecting the mode %i frames later shows it correctly',
     (frames) => {
       const harness = openAtRest();
       const { state, rest, choose, begun } = harness;
@@ -282,7 +278,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     },
   );
 
-  test('keeps using the same worker after the random seed changes', () => {
+  test('after the random seed changes, each mode is prefetched again without opening a new worker', () => {
     const { app, state, rest, choose, begun, workersOpened } = openAtRest();
     rest();
     app.actions.anotherSeed();
@@ -294,7 +290,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(begun).toEqual([...MODES, ...MODES]);
   });
 
-  test('when chosen before it is ready, keeps the old run on screen and reports progress', () => {
+  test('if the mode is chosen before its run is ready, the old run stays on screen and progress is reported', () => {
     const { app, state, until, begun, address } = openAtRest({ mailsPerFrame: 2 });
     until(() => begun.length === 2, 2000);
     const { slice } = state();
@@ -309,7 +305,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(begun.filter((mode) => mode !== 'tunable')).toEqual(['cp', 'ap']);
   });
 
-  test('recovers if its worker dies after it was chosen', () => {
+  test('is still shown if its worker dies after the user has selected the mode', () => {
     const { state, rest, choose, breakLine, until } = openAtRest();
     rest();
     choose('tunable');
@@ -319,7 +315,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('is simulated afresh when it is chosen, with no warning to the user, if its background worker has died', () => {
+  test('if its background worker has died, the mode is simulated afresh when chosen, and the user sees no warning', () => {
     const { state, rest, choose, breakLine, workersLeft } = openAtRest();
     rest();
     breakLine();
@@ -330,7 +326,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('is not retried, and is not drawn in the charts, if its simulation throws', () => {
+  test('if the prefetched simulation throws, it is not retried and is not drawn in the charts', () => {
     let tries = 0;
     const { state, rest, workersLeft } = openAtRest({
       createSimulation: (run) => {
@@ -387,7 +383,7 @@ describe('simulating the other modes in advance (prefetching)', () => {
   test.each<[string, AppHarnessOptions]>([
     ['where data is saved', { device: { ...LAPTOP, connection: { saveData: true } } }],
     ['on a low battery', { device: onBattery({ charging: false, level: 0.2 }) }],
-  ])('is disabled %s', async (_, options) => {
+  ])('prefetching is disabled %s', async (_, options) => {
     const { rest, workersOpened } = openAtRest(options);
     await Promise.resolve();
     rest();

@@ -27,7 +27,7 @@ test('reading a run’s event times incrementally gives the same result as readi
   }
 });
 
-test('the timeline’s `decision` steps include every leader change, and its `event` steps include every protocol event', () => {
+test('stepping through the timeline by `decision` stops at every leader change, and by `event` at every protocol event', () => {
   const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
   simulation.runUntil(6_000_000);
   const { notes } = simulation;
@@ -40,18 +40,12 @@ test('the timeline’s `decision` steps include every leader change, and its `ev
 
 interface Search {
   readonly found: RunQueryResult | undefined;
-  /**
-   * `total` is how much time the search simulated in all. `longest` is the most that it simulated in one go, without
-   * yielding to other work.
-   */
+  /** `total` is all the time that the search simulated. `longest` is the most that it simulated without yielding. */
   readonly total: number;
   readonly longest: number;
 }
 
-/**
- * Searches for the first event of kind `by` after time `from`. The run is set up as if the user had played to `from +
- * back` and then rewound to `from`.
- */
+/** Searches for the first event of kind `by` after `from`, as if the user had played to `from + back` and rewound. */
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
@@ -75,7 +69,7 @@ function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Searc
   return { found: answers[0], total, longest };
 }
 
-test('a search for the next event finds a distant one while yielding regularly', () => {
+test('the search for the next event finds one far in the future, and yields control regularly on the way', () => {
   const at = 21_234_567;
   const run = runWith('ap', [{ kind: 'crash', at, host: 'bkc' }]);
   const { found, longest } = searched(run, 1_000_000);
@@ -94,7 +88,7 @@ test('a search for the next event finds a distant one while yielding regularly',
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('a search for the next event that finds none simulates the searched time range only once @prove', () => {
+test('when a search for the next event finds none, it simulates the searched time range only once @prove', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
@@ -110,8 +104,7 @@ test('in presenter view, the search for the next event stops exactly at its time
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // Confirm that more replicas change just after `end`, so that a search which ran past `end` would find them and fail
-  // this test.
+  // Confirm that more replicas change just after `end`, so that a search which overran `end` would fail this test.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

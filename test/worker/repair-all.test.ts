@@ -89,7 +89,7 @@ test('“Repair all” covers a fault injected just before it', () => {
   expect(harness.state().notice).toMatchObject({ key: 'nothingBroken' });
 });
 
-test('“Repair all” reports nothing to repair when the only fault is a storm (packet loss) that expires by itself', () => {
+test('when the only fault is a storm (temporary packet loss), “Repair all” reports nothing to repair', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.repairAll();
@@ -103,7 +103,7 @@ test('“Repair all” reports nothing to repair when the only fault is a storm 
   expect(harness.state().run.interventions).toHaveLength(1);
 });
 
-test('“Repair all” with a single fault shows that fault’s specific repair notice', () => {
+test('when there is only one fault, “Repair all” shows the repair notice for that kind of fault', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.intervene({ kind: 'crash', host: 'worli' });
@@ -116,7 +116,7 @@ test('“Repair all” with a single fault shows that fault’s specific repair 
   });
 });
 
-test('a share link copied right after an intervention, undo or redo carries the new run’s trace hash or none at all', () => {
+test('right after an intervention, undo or redo, a copied share link has the new run’s trace hash or no hash at all', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.link({});

@@ -20,10 +20,7 @@ import {
   hashAt,
 } from './opening-run.ts';
 
-/**
- * How far the fake wall clock advances each time it is read. It is large enough that the run host's time budgets expire
- * in the middle of its work.
- */
+/** Fake wall-clock ms that pass on each clock read: enough for the run host's time budgets to expire mid-work. */
 const NERVOUS_MS = 0.7;
 
 describe('stepping a run frame by frame', () => {
@@ -40,7 +37,7 @@ describe('stepping a run frame by frame', () => {
     }
   }
 
-  test('gives the same hash for frames at any times, in any order and with any budget @prove', () => {
+  test('a frame has the same hash whatever frames were requested before it and whatever the time budget @prove', () => {
     const truth = new Map<number, number>();
     const hashOf = (time: number): number => {
       const known = truth.get(time) ?? simulated(runWith('ap'), time).prefixHash();
@@ -91,7 +88,7 @@ describe('stepping a run frame by frame', () => {
     expect(hashAt(host, 4_000_000)).toBe(simulated(checkpoint.run, 4_000_000).prefixHash());
   });
 
-  test('produces the same run from interventions made one by one as from a script of them', () => {
+  test('making interventions one by one produces the same run as scripting them in advance', () => {
     const host = hostOf(runWith('cp', []));
     for (const { at, ...intervention } of OPENING_INTERVENTIONS) {
       host.frame(at - 1, Infinity);
@@ -111,7 +108,7 @@ test('the worker simulates at most 5 s ahead of the playback position', () => {
   expect(host.frame(1_000_000, 0).outlook.until).toBe(6_000_000);
 });
 
-test('a frame beyond the simulated time returns the latest available frame', () => {
+test('a request for a frame beyond the time simulated so far returns the latest available frame', () => {
   const host = hostOf(runWith('cp'), clockOf(NERVOUS_MS));
   const { time } = decodeFrame(host.frame(60_000_000, 8).block);
   expect(time).toBeGreaterThan(0);
@@ -149,7 +146,7 @@ test('resuming from any simulation snapshot (keyframe) reproduces the same trace
 });
 
 describe('applying a user’s intervention, such as a cut, to a run in the worker', () => {
-  test('made at the furthest time played so far creates no branch, and discards what was simulated ahead', () => {
+  test('an intervention at the furthest time played so far creates no branch, and discards what was simulated ahead', () => {
     const host = hostOf(runWith('cp', []));
     host.work(Infinity);
     host.frame(1_200_000, Infinity);
@@ -160,7 +157,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     expect(checkpoint.run.interventions).toEqual([{ kind: 'cut', at: 1_200_001, fibres: ISLAND }]);
   });
 
-  test('before the latest played time creates a branch and keeps the old one', () => {
+  test('creates a branch and keeps the old one if the user has rewound to an earlier time', () => {
     const host = hostOf(runWith('cp', OPENING_INTERVENTIONS.slice(0, 2)));
     host.frame(2_500_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -181,7 +178,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     expect(hashAt(host, 2_000_000)).toBe(simulated(checkpoint.run, 2_000_000).prefixHash());
   });
 
-  test('without effect is refused and not recorded', () => {
+  test('an intervention that would change nothing is refused and not recorded', () => {
     const host = hostOf(runWith('cp', []));
     host.frame(1_000_000, Infinity);
     const before = host.checkpoint;
@@ -195,7 +192,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     expect(host.checkpoint.run.interventions.length).toBe(1);
   });
 
-  test('made on the same paused frame as another is recorded 1 µs later', () => {
+  test('a second intervention on the same paused frame is recorded 1 µs after the first', () => {
     const host = hostOf(runWith('cp', []));
     host.frame(1_000_000, Infinity);
     host.intervene(1_000_000, { kind: 'cut', fibres: ISLAND });
@@ -209,7 +206,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     ]);
   });
 
-  test('that is undone and redone restores the same hash', () => {
+  test('undoing and then redoing an intervention restores the run’s hash', () => {
     const host = hostOf(runWith('cp'));
     host.frame(3_500_000, Infinity);
     const hash = hashAt(host, 3_500_000);
@@ -221,7 +218,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
 });
 
 describe('undoing interventions in the worker', () => {
-  test('removes interventions one by one at the same playback position, and redo restores them', () => {
+  test('undo removes interventions one by one without moving the playhead, and redo restores them', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     for (let left = OPENING_INTERVENTIONS.length - 1; left >= 0; left--) {
@@ -239,7 +236,7 @@ describe('undoing interventions in the worker', () => {
     expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
   });
 
-  test('of an intervention made in the past returns to the original branch, and redo returns to the new branch', () => {
+  test('when an intervention in the past has created a branch, undo returns to the original branch and redo to the new one', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -289,7 +286,7 @@ describe('undoing interventions in the worker', () => {
     expect(host.checkpoint.branches.length).toBeLessThan(5);
   });
 
-  test('cannot be redone after a new intervention', () => {
+  test('a new intervention discards the undone ones, so that they cannot be redone', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.undo(3_600_000);
@@ -324,7 +321,7 @@ describe('the run summaries that the worker sends to the main thread', () => {
     expect(sent.length).toBeGreaterThan(3);
   });
 
-  test('catch up with the paused playback position within 200 ms', () => {
+  test('the summary catches up with the playback position within 200 ms of a pause', () => {
     let wall = 0;
     const host = hostOf(runWith('cp'), () => wall);
     host.frame(1_900_000, Infinity);
@@ -363,7 +360,7 @@ test('when paused, the run summary always matches the exact playback position, w
   }
 });
 
-test('a client’s balance changes only when it receives a reply', () => {
+test('the balance that a client displays changes only when the client receives a reply', () => {
   let wall = 0;
   const host = hostOf(runWith('ap'), () => wall);
   const phonesAt = (time: number): unknown => {

@@ -11,7 +11,7 @@ const india = (harness: AppHarness): void => {
 };
 
 describe('opening another scenario', () => {
-  it('starts it playing with its own clients', () => {
+  it('the newly opened scenario starts playing with its own clients', () => {
     const harness = freshPlay();
     india(harness);
     const { state, app, until } = harness;
@@ -48,7 +48,7 @@ describe('opening another scenario', () => {
 });
 
 describe('adding background traffic', () => {
-  it('replays the same interventions and stores the traffic level in the link', () => {
+  it('the app replays the same interventions with the traffic, and stores the traffic level in the share link', () => {
     const { app, state, until } = freshPlay();
     app.actions.pay('asha', 400);
     until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok');

@@ -29,7 +29,7 @@ function opened(
 const paid = runOf({ mode: 'ap', interventions: [pay(1_200_001, 'asha', 100)] });
 
 describe('a shared link', () => {
-  test('encodes its start time, and a hash only if it starts at the current time', () => {
+  test('a link always encodes its start time, but includes a trace hash only if it starts at the current playback position', () => {
     const harness = cutOff();
     const { playhead, slice } = harness.state();
     expect(linkOf(harness)).toMatchObject({ playhead, prefixHash: slice.prefixHash });
@@ -69,11 +69,14 @@ describe('opening a shared link', () => {
     ['what the browser was told comes first', ['hi-IN', 'en'], 'hi'],
     ['of languages that the page does not speak the next one counts', ['mr', 'en-GB'], 'en'],
     ['only where nothing is known the sender’s does', ['mr'], 'hi-Latn'],
-  ] as const)('picks the language (%s)', (_, languages, expected) => {
-    expect(opened(link, { languages }).state().language).toBe(expected);
-  });
+  ] as const)(
+    'chooses the page’s language from the browser’s list and the link (%s)',
+    (_, languages, expected) => {
+      expect(opened(link, { languages }).state().language).toBe(expected);
+    },
+  );
 
-  test('prefers the recipient’s saved language', () => {
+  test('uses the recipient’s saved language rather than the link’s or the browser’s', () => {
     const saved = new Map([['cap-local', JSON.stringify({ language: 'en' })]]);
     expect(opened(link, { languages: ['hi'], saved }).state().language).toBe('en');
   });
@@ -112,7 +115,7 @@ describe('opening a shared link', () => {
     expect(openAppHarness({ saved: harness.saved, fragment }).state().sent).toBeFalsy();
   });
 
-  test('shows its title and pauses at its time', () => {
+  test('shows the link’s title and pauses at the time stored in the link', () => {
     const harness = opened({ run: paid, playhead: 2 * SECOND, title: 'Look at Worli' });
     harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
     harness.frames(30);
@@ -124,7 +127,7 @@ describe('opening a shared link', () => {
     });
   });
 
-  test('with autoplay starts playing from the shared position, and a later pause raises no false replay-mismatch warning', () => {
+  test('a link with autoplay plays from the shared position, and pausing later shows no false warning that the replay differs', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
     sender.until((state) => state.slice.time === 2 * SECOND);
     sender.frames(30);
@@ -193,7 +196,7 @@ describe('opening a shared link', () => {
     expect(harness.app.actions.link({}).fragment).toBe(fragment);
   });
 
-  test('with a lock allows playback but refuses every change until unlocked', () => {
+  test('a locked link allows playback but refuses every change until it is unlocked', () => {
     const harness = opened({ run: paid, playhead: 2 * SECOND, lock: 'play' });
     const { actions } = harness.app;
     harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
@@ -231,7 +234,7 @@ describe('opening a shared link', () => {
     harness.until((state) => state.run.interventions.some(({ kind }) => kind === 'cut'));
   });
 
-  test('that is locked lets the user change a side-by-side run’s mode, but no settings until it is unlocked', () => {
+  test('when the link is locked, the user can change a side-by-side run’s mode but no settings until unlocking it', () => {
     const harness = opened({
       run: paid,
       playhead: 2 * SECOND,
@@ -259,7 +262,7 @@ describe('opening a shared link', () => {
     expect(harness.state().comparedRuns[0]?.settings).toHaveLength(1);
   });
 
-  test('does not warn that the replay differs from the sender’s if the user seeks or changes the mode while the link loads', () => {
+  test('if the user seeks or changes the mode while the link loads, no warning says that the replay differs from the sender’s', () => {
     const sender = cutOff();
     const { fragment } = sender.app.actions.link({});
     const ways: readonly ((actions: AppHarness['app']['actions']) => void)[] = [
@@ -279,7 +282,7 @@ describe('opening a shared link', () => {
     }
   });
 
-  test('keeps its title and lock after a reload but not after opening another scenario', () => {
+  test('the shared run keeps its title and lock after a reload, but loses them when another scenario is opened', () => {
     const before = opened({ run: paid, playhead: 2 * SECOND, title: 'Look', lock: 'play' });
     before.until((state) => state.slice.time === 2 * SECOND);
     before.app.stop();

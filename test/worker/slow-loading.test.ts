@@ -37,7 +37,7 @@ test('a saved run is not overwritten while lazy features are still loading', () 
   expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
 });
 
-test('a mode chosen while its code is still loading is applied afterwards, keeping interventions made in the meantime', async () => {
+test('if a mode is chosen while its code is loading, it is applied afterwards, and interventions made meanwhile are kept', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');
@@ -80,7 +80,7 @@ test('an intervention before any run has loaded is ignored safely', () => {
   expect(harness.workersOpened()).toBeLessThanOrEqual(1);
 });
 
-test('an intervention made before the previous one is confirmed is queued', () => {
+test('a new intervention is queued if the worker has not yet confirmed the previous one', () => {
   const harness = freePlay();
   harness.app.actions.cut(['harbour']);
   harness.app.actions.cut(['airoli']);
@@ -106,7 +106,7 @@ test('undo and redo are queued behind unconfirmed actions', () => {
   expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
 });
 
-test('a pending intervention is dropped if the seed changes first: it is not recorded and adds no undo step', () => {
+test('if the seed changes while an intervention is pending, the intervention is dropped and adds no undo step', () => {
   const harness = freePlay();
   harness.app.actions.cut(ISLAND);
   harness.until((state) => state.slice.groups.length === 2);
@@ -122,7 +122,7 @@ test('a pending intervention is dropped if the seed changes first: it is not rec
   }
 });
 
-test('starting again clears the last intervention’s notice', () => {
+test('restarting the run clears the notice about the last intervention', () => {
   const harness = freePlay();
   harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   harness.until((state) => state.notice?.key === 'handDone');

@@ -39,7 +39,7 @@ test('under CP, only the minority side is stale', () => {
   expect(behind('cp', 7)).toEqual([['nariman-point', 'worli'], { asha: 3, ravi: null }]);
 });
 
-test('live replicas stay marked stale if only crashed replicas hold an acknowledged payment', () => {
+test('when only crashed replicas hold an acknowledged payment, the live replicas stay marked as stale', () => {
   const run = runOf({
     mode: 'ap',
     interventions: [
@@ -51,8 +51,7 @@ test('live replicas stay marked stale if only crashed replicas hold an acknowled
   });
   const simulation = createSimulation(run);
   const misses = (): number => takePicture(simulation).replicas.filter(({ stale }) => stale).length;
-  // Take a picture of the replicas every 10 ms, so that at least one is taken after the payment is written but before
-  // it is acknowledged.
+  // Sample the replicas every 10 ms, so that one sample falls between the payment's write and its acknowledgement.
   for (let at = 3 * SECOND; at < 4 * SECOND; at += SECOND / 100) {
     simulation.runUntil(at);
     misses();

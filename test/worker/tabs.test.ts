@@ -27,7 +27,7 @@ function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
 }
 
 describe('two browser tabs with the app open', () => {
-  test('each restore their own run after a reload, even one too large for a link @prove', () => {
+  test('each tab restores its own run after a reload, even a run that is too large for a link @prove', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     first.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'first' }));
@@ -43,7 +43,7 @@ describe('two browser tabs with the app open', () => {
     }
   });
 
-  test('merge the preferences changed in either tab', () => {
+  test('preferences changed in either tab are merged', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     first.app.actions.setTheme('dark');
@@ -74,7 +74,7 @@ describe('two browser tabs with the app open', () => {
     expect(next.state()).toMatchObject({ run, playhead });
   });
 
-  test('keep one tab’s editor draft when the other tab runs its own draft', () => {
+  test('running one tab’s editor draft does not discard the other tab’s draft', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     const [one, other] = [editorOf(first.app), editorOf(second.app)];

@@ -49,7 +49,7 @@ test('stepping jumps to the next violation or fault and reports the events at th
   expect(harness.state().run).toEqual(run);
 });
 
-test('“Repair all” at an earlier time in a partition resumes playback, and the replicas then converge @prove', () => {
+test('after seeking back into a partition, “Repair all” resumes playback and the replicas converge @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;
@@ -65,7 +65,7 @@ test('“Repair all” at an earlier time in a partition resumes playback, and t
   harness.until(({ slice }) => slice.groups.length === 1 && slice.agree);
 });
 
-test('the timeline marks exactly the violations up to the playback position @prove', () => {
+test('the timeline marks every violation up to the playback position, and no others @prove', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -86,8 +86,7 @@ test('an intervention in the past creates a branch, and the original can be name
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // The setup switched away from CP, which saved the CP run in `branches`. That run has no interventions, so
-  // `branchesOf` omits it and lists only the current run.
+  // `branches` holds the CP run that the setup left. It has no interventions, so `branchesOf` omits it.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -178,7 +177,7 @@ test('undo creates a new timeline branch, and redo discards that branch unless t
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
   const paid = harness.state().run.interventions.length;
-  /** The number of the branch that still has the undone payment. */
+  /** Returns the number that identifies the branch that still contains the undone payment. */
   const withAll = () =>
     branchesOf(harness.state()).find(({ run }) => run.interventions.length === paid)?.number;
   const turn = (): void => {
@@ -204,7 +203,7 @@ test('undo creates a new timeline branch, and redo discards that branch unless t
   expect(withAll()).toBe(before);
 });
 
-test('comparing two branches reports each payment’s outcome in both at the playhead @prove', () => {
+test('comparing two branches shows each payment’s outcome in each branch, as of the current playback position @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   actions.setMode('cp');
@@ -283,7 +282,7 @@ test('a later intervention from the original branch can be reapplied on the curr
   expect(harness.state().playhead).toBeLessThan(frontier);
 });
 
-test('when two branches are compared, repairs of the same links count as the same action even if listed in another order', () => {
+test('when branches are compared, two heals that list the same links in different orders count as the same action', () => {
   const heal = (at: number, fibres: string[]) => ({ kind: 'heal', at, fibres }) as const;
   const run = runWith('ap', []);
   const here = { ...run, interventions: [heal(4_000_000, [...ISLAND])] };
@@ -356,7 +355,7 @@ test('naming a branch while an intervention is pending loses no branch @prove', 
   expect(harness.state().branches).toMatchObject([...named, { id: 3, name: null }]);
 });
 
-test('moving an intervention while another is pending applies both @prove', () => {
+test('if the user moves one intervention in time while another is still pending, both changes are applied @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const act = harness.state().run.interventions[0]!;
@@ -383,7 +382,7 @@ test('choosing the default mode explicitly does not count as a difference betwee
   const { actions } = harness.app;
   actions.skipOpening();
   harness.until(({ playhead }) => playhead > 2_000_000);
-  // Intervenes first, because a mode change without interventions is not listed as a branch.
+  // Make an intervention first, because a mode change without interventions is not listed as a branch.
   actions.cut(['airoli']);
   settle(harness);
   for (const chosenMode of ['ap', 'cp'] as const) {

@@ -29,13 +29,13 @@ function watch({ frame }: AppHarness, screenMs: number, frameMs = 50): void {
 }
 
 describe('background traffic in a newly opened playground', () => {
-  it.each(['mumbai', 'india'])('starts %s with light traffic', (scenarioName) => {
+  it.each(['mumbai', 'india'])('the playground %s starts with light traffic', (scenarioName) => {
     const { state } = playground(scenarioName);
     expect(state().run).toMatchObject({ scenario: scenarioName, settings: LIGHT });
     expect(state().scenario.crowd?.size).toBe(12);
   });
 
-  it('adds no traffic to the guided intro or to a scenario with scripted clients', () => {
+  it('no traffic is added to the guided intro or to a scenario with scripted clients', () => {
     const { app, state, until } = openAppHarness({ traffic: true });
     until(({ openingStep }) => openingStep === 'agree');
     expect(state().run.settings).toEqual([]);
@@ -44,7 +44,7 @@ describe('background traffic in a newly opened playground', () => {
     expect(state().run.settings).toEqual([]);
   });
 
-  it('keeps the traffic level on “Start again” @prove', () => {
+  it('the traffic level is kept when the user presses “Start again” @prove', () => {
     const harness = playground();
     const { app, state, until } = harness;
     app.actions.setTraffic('heavy');
@@ -60,7 +60,7 @@ describe('background traffic in a newly opened playground', () => {
     expect(state().scenario.crowd?.size).toBe(200);
   });
 
-  it('remembers across scenarios that traffic was turned off, but only in the same tab', () => {
+  it('when the user turns traffic off, it stays off in other scenarios, but only in the same tab', () => {
     const { app, state, until, saved } = playground();
     app.actions.setTraffic('off');
     app.actions.openStage('india');
@@ -75,7 +75,7 @@ describe('a run created without background client traffic', () => {
   const links = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
   it.each(links)(
-    'keeps its own settings and gets no background traffic when opened from %s, a link from an earlier release',
+    'when opened from the old link %s, the run keeps its own settings and gets no background traffic',
     (name) => {
       const fragment = readFileSync(new URL(name, folder), 'utf8').trim().replace(/^.*#/, '');
       const opened = openFragment(fragment);
@@ -107,7 +107,7 @@ describe('the background clients’ wallets', () => {
   };
 
   it.each(levels)(
-    'do not run empty during a maximum-length run of %s with %s traffic @prove',
+    'no wallet runs empty during a maximum-length run of %s with %s traffic @prove',
     (scenarioName, level) => {
       const run = runAt(scenarioName, level);
       const resolved = resolveScenario(run);
@@ -181,7 +181,7 @@ describe('a page that the user leaves idle', () => {
     expect(harness.state()).toMatchObject({ playing: false, notice: { key: 'idle' } });
   });
 
-  it('resumes on Play or an intervention, but not on a seek @prove', () => {
+  it('playback resumes on Play or an intervention, but not on a seek @prove', () => {
     const harness = idle();
     const { app, state, frame } = harness;
     watch(harness, IDLE_PAUSE_MS, STEP_MS);
@@ -196,7 +196,7 @@ describe('a page that the user leaves idle', () => {
     expect(state().playing).toBe(true);
   });
 
-  it('stays paused after an intervention if the user paused it', () => {
+  it('if the user paused the page, an intervention does not resume playback', () => {
     const { app, state } = idle();
     app.actions.play(false);
     app.actions.cut(['harbour']);

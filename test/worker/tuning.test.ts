@@ -5,7 +5,7 @@ import { openAppHarness, freshPlay } from './app-harness.ts';
 const WRITE = 'services.main.write';
 
 describe('a change of quorum settings', () => {
-  it('keeps a payment that is still on its way to the worker', () => {
+  it('a payment is not lost if the settings change while it is still on its way to the worker', () => {
     const { app, until, state } = freshPlay();
     app.actions.pay('asha', 400);
     app.actions.tune([{ path: WRITE, value: 4 }], 'tunable');
@@ -27,7 +27,7 @@ describe('a change of quorum settings', () => {
     expect(state().branches.at(-1)?.run).toEqual(before.run);
   });
 
-  it('is refused with a notice if it is invalid or exceeds the link’s settings limit', () => {
+  it('is refused with a notice if it is invalid or has more settings than a share link can hold', () => {
     const { app, state } = freshPlay();
     const { run } = state();
     const tooMany = Array.from({ length: LIMITS.settings + 1 }, (_, i) => ({
@@ -42,7 +42,7 @@ describe('a change of quorum settings', () => {
     }
   });
 
-  it('is ignored during the guided intro', () => {
+  it('the change is ignored during the guided intro', () => {
     const { app, state } = openAppHarness();
     onTestFinished(() => app.stop());
     app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');

@@ -44,8 +44,7 @@ export async function withCpuThrottle<T>(
       await sleep(RUN_MS);
       signal(renderers, 'SIGSTOP');
       ranMs += performance.now() - from;
-      // Pause until the total elapsed time is `factor` times the total running time. Using totals corrects for earlier
-      // timers that fired late.
+      // Pause until the total elapsed time is `factor` times the total running time. Totals correct for late timers.
       await sleep(Math.max(0, begun + factor * ranMs - performance.now()));
       signal(renderers, 'SIGCONT');
     }

@@ -10,7 +10,7 @@ import { NO_BASELINE, checkOut } from './baseline.ts';
 import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/** The consistency levels that both engines can run. SERIAL needs Paxos, which the released one lacks. */
+/** The consistency levels that both the current and the released engine can run. The latter lacks Paxos for SERIAL. */
 const SHARED_LEVELS = DEFAULT_DECISION.levels.filter((level) => level !== 'SERIAL');
 /** Script that makes a process print its CPU time, including its threads', on exit. */
 const PRINT_CPU =

@@ -1,4 +1,4 @@
-/** Benchmarks P1, P3, P5, P10, P12 and P14, which time the whole engine after JIT warm-up. */
+/** Times the whole engine after JIT warm-up. These are the benchmarks numbered P1, P3, P5, P10, P12 and P14. */
 import { MODES, DEFAULT_PROFILE, createSimulation, trySeed } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
@@ -149,7 +149,6 @@ export function swarmRate(): BenchRow {
   let from = 0;
   let broken = 0;
   const runSeeds = (): void => {
-    // Use new seeds each round so that no run repeats.
     for (let seed = from; seed < from + SEEDS; seed++) if (trySeed(seed, DEFAULT_PROFILE)) broken++;
     from += SEEDS;
   };

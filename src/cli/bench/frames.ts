@@ -16,7 +16,7 @@ const SECONDS = 10;
 const TASK_MAX_MS = 50;
 
 const WHOLE = playground('mumbai', 'heavy', 'cp');
-/** The partition starts and heals within the measured interval. */
+/** The run to benchmark. Its partition starts and heals within the measured interval. */
 const RUN = partitioned(WHOLE, FROM + 5_000_000, FROM + 10_000_000);
 
 const DASHED = `document.querySelector('.dashboard .live-line[data-style=other]') !== null`;
@@ -63,10 +63,7 @@ function inFlight(): number {
   return simulation.flights(0).length;
 }
 
-/**
- * Plays the run in a browser page and profiles its frames. `ready` is a JavaScript expression that must be true in the
- * page both before and after the measurement.
- */
+/** Profiles the frames of a run in a browser. The JavaScript expression `ready` must be true there before and after. */
 async function measurePlayback(
   built: BuiltPage,
   compare: readonly Run[],

@@ -21,10 +21,7 @@ import type { BenchRow } from './rows.ts';
 import { CAN_SLOW, withCpuThrottle } from './cpu-throttle.ts';
 
 const SLOWER = 4;
-/**
- * Delay before the click. Playwright's `hover` and a new DevTools session cause a full repaint, which must not be
- * measured.
- */
+/** Delay before the click, to avoid measuring the repaint caused by Playwright's `hover` and a new DevTools session. */
 const HOVER_MS = 500;
 const TOGGLE_MAX_MS = 100;
 const PREFETCHED_MAX_MS = 300;

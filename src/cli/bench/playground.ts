@@ -8,7 +8,7 @@ import { pollPage } from './watch.ts';
 import { freshRun } from './saturated.ts';
 
 export const PAGE_TIMEOUT_MS = 900_000;
-/** Simulation counts as finished once no worker has posted a message for this long. */
+/** The simulation counts as finished once no worker has posted a message for this long. */
 const QUIET_MS = 1000;
 
 export const TRAFFIC = {

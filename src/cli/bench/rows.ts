@@ -17,10 +17,7 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/**
- * The target of each benchmark. P1, P3, P5 and P14 guard against regressions, so their target is the worst result of
- * the released engine.
- */
+/** Benchmark targets. P1, P3, P5 and P14 guard against regressions: they target the released engine's worst result. */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),
@@ -139,7 +136,7 @@ export function timed(work: () => void, clock = wallMs): number {
 /** Warm-up ends after `STABLE_ROUNDS` rounds without a speedup, or after `WARM_UPS` rounds in all. */
 const STABLE_ROUNDS = 4;
 const WARM_UPS = 40;
-/** A round counts as a speedup only below this fraction of the best time; smaller gains are noise. */
+/** A round counts as a speedup only if it takes less than this fraction of the best time; smaller gains are noise. */
 const SPEEDUP_THRESHOLD = 0.95;
 
 /** Runs the functions until none gets faster, so that the JIT has settled. Returns the number of rounds. */
@@ -157,10 +154,7 @@ export function warmUp(contestants: readonly (() => void)[]): number {
   return rounds;
 }
 
-/**
- * Returns each function's median time. Rounds are interleaved so that machine noise affects all functions alike.
- * An extra first round warms up and is not counted.
- */
+/** Returns each function's median time after an uncounted warm-up. Rounds are interleaved so noise affects all alike. */
 export function interleaved(
   contestants: readonly (() => void)[],
   rounds: number,

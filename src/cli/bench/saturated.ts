@@ -24,10 +24,7 @@ export function runToEnd(run: Run): ReturnType<typeof createSimulation> {
 
 const DURATION = 3_000_000;
 
-/**
- * The id of a central site through which large clusters are connected. A full mesh would exceed the limit on a
- * scenario's number of links.
- */
+/** The id of a central site that connects large clusters. A full mesh would exceed a scenario's limit on links. */
 const HUB = 'hub';
 
 /**

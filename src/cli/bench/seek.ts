@@ -12,10 +12,7 @@ import { RunHost, STRIDE } from '../../worker/run/run-host.ts';
 import { interleaved, measuredRow, timed } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/**
- * The benchmark uses the longest run that the app can play. With nine replicas and the `HEARTBEAT` interval, that run
- * has a million events.
- */
+/** The longest run that the app can play. With nine replicas and the `HEARTBEAT` interval, it has a million events. */
 const END: Micros = LIMITS.played;
 const HEARTBEAT: Micros = 18_900;
 const EVENTS = 1_000_000;

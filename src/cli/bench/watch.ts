@@ -20,10 +20,7 @@ export const COUNT_COMMITS = `window.commits = 0;
       onPostCommitFiberRoot: () => undefined,
     };`;
 
-/**
- * Polls `expression` in the page and returns its first truthy value, or null after `timeoutMs`. Playwright's
- * `waitForFunction` evaluates strings, which the page's CSP forbids.
- */
+/** Polls `expression` until it is truthy, or gives null after `timeoutMs`. The page's CSP forbids `waitForFunction`. */
 export function pollPage(page: Page, expression: string, timeoutMs: number): Promise<unknown> {
   return page.evaluate(`new Promise((resolve) => {
     const end = performance.now() + ${timeoutMs};

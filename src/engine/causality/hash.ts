@@ -1,7 +1,4 @@
-/**
- * Non-cryptographic 32-bit hashes for ring placement and Merkle leaves. Integer arithmetic only, so that all
- * JavaScript engines agree.
- */
+/** Non-cryptographic 32-bit hashes for ring placement and Merkle leaves. Integer-only, so that all JS engines agree. */
 
 const TWO_32 = 2 ** 32;
 

@@ -1,7 +1,4 @@
-/**
- * Last-writer-wins timestamps: (clock reading, replica); the greater one wins. The replica id breaks ties, so all
- * replicas choose the same winner in any delivery order.
- */
+/** Last-writer-wins timestamps: the greater (clock reading, replica id) wins, so all replicas break ties the same way. */
 import type { HeldVersion, Key } from '../model.ts';
 
 /** [clock reading in microseconds, id of the replica that made the stamp]. */
@@ -10,7 +7,7 @@ export type Stamp = readonly [time: number, replica: number];
 /** The stamp of initial values, lower than any stamp that a clock produces. */
 export const FIRST_STAMP: Stamp = [0, -1];
 
-/** Negative when `a` loses to `b`, 0 when equal, positive when `a` wins. A total order. */
+/** A total order on last-write-wins stamps: negative if `a` loses to `b`, 0 if they are equal, positive if `a` wins. */
 export function compareStamps(a: Stamp, b: Stamp): number {
   return a[0] - b[0] || a[1] - b[1];
 }

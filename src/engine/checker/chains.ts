@@ -9,10 +9,7 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /**
-   * Returns the evidence that `version` took effect: the chain of updates that leads from it to a version that some
-   * client saw, ending with that client's read.
-   */
+  /** Returns evidence that `version` took effect: a chain of updates from it to a version that a client then read. */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;

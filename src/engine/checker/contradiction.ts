@@ -10,18 +10,12 @@ import type { Violation } from './verdict.ts';
 export interface OrderCycle {
   /** Why operation A must come after operation B: the single edge from B to A. */
   readonly after: readonly Because[];
-  /**
-   * The path of ordering edges from A to B, which shows that operation A must come before operation B. The cycle's
-   * remaining edge, `after`, shows the opposite.
-   */
+  /** The path of ordering edges that shows that operation A must precede B. The edge `after` shows the opposite. */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
-  /**
-   * The operations involved in the violation. If `contradiction` is set, it shows that the first of them would have to
-   * come both before and after the second.
-   */
+  /** The operations in the violation. `contradiction`, if set, orders the first both before and after the second. */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
@@ -36,8 +30,7 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : explainAmong(members, blame);
   while (!found) {
-    // No contradiction was found among these operations. Add the writes whose versions they saw, which may establish
-    // the order of those versions, and try again.
+    // No contradiction was found. Retry with the writes that these operations saw, which may fix the version order.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MOST_MEMBERS;
@@ -86,10 +79,7 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
   return { after: after.map(placed), before: before.map(placed) };
 }
 
-/**
- * Converts a simulated operation to the format of imported histories. The version that the operation saw is left out if
- * the write that created it is not in `ids`.
- */
+/** Converts a simulated operation to the imported-history format. Omits the version it saw if that is not in `ids`. */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,
   index: number,

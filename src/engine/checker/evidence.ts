@@ -32,7 +32,10 @@ function violation(
   };
 }
 
-/** Violation: a read returned a value whose write failed or had not begun. `shown` proves it was seen. */
+/**
+ * Builds the violation for a read of a value whose write failed or had not begun. The `shown` edges prove that it was
+ * seen.
+ */
 export function thinAir(
   event: HistoryEvent,
   version: VersionId,
@@ -125,10 +128,7 @@ function endsOf(block: Block): EvidenceEdge[] {
   ];
 }
 
-/**
- * Builds the violation for a read that returned a version already known to be overwritten. `shown` holds the evidence
- * edges that prove the overwrite.
- */
+/** The violation for a read of a version known to be overwritten. `shown` holds the edges that prove the overwrite. */
 export function readOfRetired(
   event: HistoryEvent,
   version: VersionId,

@@ -12,10 +12,7 @@ import { registerEffectOf } from './search/registers.ts';
 
 export interface ImportedRecords {
   readonly records: readonly OperationRecord[];
-  /**
-   * The number of operation results that could not be converted to `records` exactly, such as a read of a value that
-   * several operations wrote.
-   */
+  /** The number of results that `records` cannot hold exactly, such as a read of a value with several writers. */
   readonly undecided: number;
 }
 

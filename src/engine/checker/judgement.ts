@@ -6,22 +6,13 @@ export interface JudgedEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /**
-   * Set on an edge between two writes. It is the read that forces their order: it ran after the write `from`, yet
-   * returned the value of the write `to`.
-   */
+  /** For an edge between writes: the read that forces their order, by running after `from` yet returning `to`'s value. */
   readonly reader?: number;
-  /**
-   * Set on an edge from a read (`from`) to the write (`to`) that overwrote the value that it read. This is the
-   * operation that originally wrote that value.
-   */
+  /** On an edge from a read to the write that overwrote the value read: the operation that first wrote that value. */
   readonly replaced?: number;
 }
 
-/**
- * A minimal non-linearizable set of operations: removing any one, along with the reads that depend on it, makes
- * the rest linearizable.
- */
+/** A minimal non-linearizable set of operations: removing any one, with the reads that depend on it, fixes the rest. */
 export interface Witness {
   readonly operations: readonly number[];
   /** The ordering cycle among the operations; empty if the conflict cannot be expressed as edges. */

@@ -62,8 +62,7 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
   'causal-convergence': 'sticky',
   'weak-causal': 'sticky',
   pram: 'sticky',
-  // Read atomic needs sticky availability: a client must see its own last transaction, so during a partition it must
-  // stay with a replica that has that transaction.
+  // A client must see its own last transaction, so during a partition it must stay with a replica that has it.
   'read-atomic': 'sticky',
   'read-your-writes': 'sticky',
   'read-committed': 'total',

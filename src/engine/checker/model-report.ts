@@ -44,10 +44,7 @@ export interface ModelResult {
    * verdict `ok` only means that there was nothing to check.
    */
   readonly checked: number;
-  /**
-   * The history indices of the operations that demonstrate a violation. If the violation is that they have no valid
-   * order, `proof` shows why.
-   */
+  /** History indices of the operations that show a violation. If they have no valid order, `proof` shows why. */
   readonly operations: readonly number[];
   readonly proof: ModelProof | null;
 }
@@ -70,10 +67,7 @@ export interface ModelReportOptions {
   readonly copies?: ReplicaConvergence;
   /** Staleness bounds. The default, 10 writes and 5 s, is Azure Cosmos DB's tightest for one region. */
   readonly bounds?: Bounds;
-  /**
-   * Limits the search for a sequential order to this many steps, where a step appends one operation to the candidate
-   * order.
-   */
+  /** The most steps that the search for a sequential order may take. A step appends one operation to the order. */
   readonly budget?: number;
 }
 
@@ -99,12 +93,12 @@ export function modelReportOfRecorded(
   if (!found) return null;
   const { records, undecided } = found;
   const searched = undecided > 0 ? (judgement ?? judgeLinearizable(history)) : null;
-  // Imported histories have event indices instead of times, so the time bound cannot be checked.
+  // Imported histories have event indices instead of times, so the time bound on staleness cannot be checked.
   const bounds = { k: options.bounds?.k ?? BOUNDS.k, t: Infinity };
   return judged(records, { ...options, bounds }, undecided, searched);
 }
 
-/** Checks an imported history against one weak model, from sessions and values, ignoring real time. */
+/** Checks an imported history against one weak consistency model, using only sessions and values, not real time. */
 export function judgeRecorded(history: RecordedHistory, model: WeakModel): ModelVerdict | null {
   const found = imported(history);
   if (!found) return null;
@@ -156,8 +150,7 @@ function judged(
   ): ModelResult => {
     const operations = found.proof?.operations ?? [];
     const all = { why: null, basis: 'values', checked: reads, operations, proof: null } as const;
-    // If it is unclear which write some read saw, the check is not exact. An `ok` verdict is then replaced by this
-    // `unknown` one.
+    // If it is unclear which write a read saw, the check is not exact, so this `unknown` verdict replaces an `ok`.
     const open = { verdict: 'unknown', why: 'undecided' } as const;
     return { ...all, ...found, ...(exact || found.verdict !== 'ok' ? {} : open) };
   };
@@ -284,10 +277,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /**
-   * Checks the session guarantees. Pass `hold` as true if they are already known to hold; the method then only counts
-   * the reads that they cover.
-   */
+  /** Checks the session guarantees. If `hold` says that they are known to hold, only counts the reads they cover. */
   sessions(
     models: WeakModels,
     hold: boolean,
@@ -309,8 +299,7 @@ class HistoryReplay {
 
   private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModels) {
     const from = this.place(returned);
-    // If the read returned a version that nobody wrote (`from < 0`) and that is not the initial one, prove that the
-    // read is invalid rather than stale.
+    // If the version read has no writer (`from < 0`) and is not the initial one, prove the read invalid, not stale.
     if (from < 0 && returned !== INITIAL) return models.proofOfFlaw();
     return models.proofOfOld(this.place(blame), from, this.place(expected));
   }

@@ -6,10 +6,7 @@ import { clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 
 export class PreSwitchVersions {
-  /**
-   * For each client, the id of the first version that it wrote after the mode switch. Any version from that client with
-   * a lower id was written before the switch.
-   */
+  /** Each client's first version id after the mode switch. Its versions with lower ids predate the switch. */
   private readonly first = new Map<ClientId, VersionId>();
   private readonly seen = new Set<VersionId>();
 

@@ -107,8 +107,7 @@ export class RegisterChecker {
       return null;
     }
     if (event.f === 'read') {
-      // A declined update also ends here, as a read of the version that it saw. `own` is then the version that it would
-      // have written, which must be dismissed as never written.
+      // A declined update counts as a read of the version it saw. Dismiss its own version (`own`) as never written.
       const dismissed = own ? this.dismiss(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -180,10 +179,7 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /**
-   * Records that an update read version `seen` and wrote the version in `behind`. The written version must therefore
-   * come directly after `seen`, with no other version between them.
-   */
+  /** Records that an update read version `seen` and wrote the one in `behind`, so no version can lie between them. */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -380,10 +376,7 @@ export class RegisterChecker {
     this.blocks.delete(block.id);
   }
 
-  /**
-   * Discards the oldest versions in `block`, a chain of successive updates: those that were certainly overwritten
-   * before the event with index `horizon`.
-   */
+  /** Discards the versions in `block` (a chain of updates) that were surely overwritten before event index `horizon`. */
   private dropFront(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.f >= horizon) {

@@ -41,18 +41,13 @@ export const NO_PROOF: RetirementProof = {
   newerStart: 0,
   olderOp: 0,
 };
-/**
- * The `epoch` value reported for a version that was overwritten so long ago that the checker has discarded its details.
- */
+/** The `epoch` reported for a version overwritten so long ago that the checker has discarded its details. */
 export const LONG_AGO = -1;
 
 const ROW = 128;
 const ROWS = 4;
 
-/**
- * Builds the proof that an older version was overwritten. The proof names the newer `version` and the first operation
- * that observed it (`fOp`).
- */
+/** Builds the proof that `version` overwrote an older one, citing the first operation that observed it (`fOp`). */
 export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProof => ({
   ...NO_PROOF,
   newer: version,
@@ -61,10 +56,7 @@ export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProo
 });
 
 export class RetiredVersions {
-  /**
-   * The batch that is being filled with retired (overwritten) versions, oldest first. It is a list rather than a map
-   * because lookups are rare.
-   */
+  /** The batch being filled with overwritten versions, oldest first. A list suffices, because lookups are rare. */
   private currentRow: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];
@@ -74,10 +66,7 @@ export class RetiredVersions {
    */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
-  /**
-   * Records a version that the checker no longer tracks in full. `again` means that it may have been recorded before,
-   * in which case the old entry is replaced.
-   */
+  /** Records a version that the checker no longer tracks in full. With `again`, it replaces any earlier entry for it. */
   retire(retired: RetiredVersion, again: boolean): void {
     const place = again
       ? this.currentRow.findIndex(({ version }) => version === retired.version)

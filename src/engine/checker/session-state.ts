@@ -16,10 +16,7 @@ export interface Floor {
    * session's write, this is that write. Otherwise it is null.
    */
   readonly via: VersionId | null;
-  /**
-   * A `Floor` is the oldest version of a key that a session may still read. This links to another floor for the same
-   * key, which is kept too because the two versions are concurrent.
-   */
+  /** Another lower bound on what the session may read for this key, kept too because the two versions are concurrent. */
   readonly beside: Floor | undefined;
 }
 
@@ -43,10 +40,7 @@ export class GuaranteeState {
   violations = 0;
   first: SessionViolation | null = null;
   readonly guarantee: Guarantee;
-  /**
-   * By key: the oldest version that this session may still read without violating the guarantee. The entries are
-   * immutable, so clones can share them.
-   */
+  /** By key, the oldest version that this session may still read. Entries are immutable, so clones can share them. */
   private floors: (Floor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {

@@ -26,10 +26,7 @@ import type { SessionStatus, SessionViolation } from './verdict.ts';
 /** The servers' version order: negative if `a` is older than `b`; 0 or undefined if unknown. */
 export type VersionOrder = (a: VersionId, b: VersionId) => number | undefined;
 
-/**
- * Checking the guarantees "monotonic writes" and "writes follow reads" is costly, so it is done only for this many
- * clients, starting with the first.
- */
+/** Checking "monotonic writes" and "writes follow reads" is costly, so only the first `READERS` clients are checked. */
 const READERS = 32;
 
 export class SessionChecker {
@@ -41,10 +38,7 @@ export class SessionChecker {
   private own: boolean[] = [];
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /**
-   * For each write, how many reads and writes its session had logged when the write was invoked. Those are the accesses
-   * that the write depends on.
-   */
+  /** For each write, how many earlier reads and writes of its session it depends on: all logged before its invocation. */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 
@@ -64,8 +58,7 @@ export class SessionChecker {
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
     if (event.f !== 'read' && seen !== undefined) this.lineage.link(record.id, seen);
-    // Do not count a compare-and-set as a read. Its `seen` is the version that it expected, which this session may
-    // never have read.
+    // A compare-and-set is not a read: its `seen` is the version it expected, which the session may not have read.
     const broken =
       seen === undefined || op.f === 'cas' ? NOTHING : this.read(event, client, key, seen);
     if (event.f !== 'read') this.wrote(client, key, record.id);
@@ -94,7 +87,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** Pass the cloned simulation's `order` function; the default one still reads the original simulation. */
+  /** Pass the cloned simulation's `order` function, because the default one still reads the original simulation. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();

@@ -16,18 +16,12 @@ import { transactionOf } from './steps.ts';
 import type { RecordedTransaction } from './steps.ts';
 
 export interface IsolationJudgement extends Judgement {
-  /**
-   * Set if the verdict is unknown because the checker cannot tell which write some read saw. Absent if it is unknown
-   * because the search budget ran out.
-   */
+  /** Set if the verdict is unknown because some read's source write is ambiguous, not because the budget ran out. */
   readonly why?: 'undecided';
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /**
-   * Set if the isolation level in `holds` is only presumed: no anomaly rules it out, but no transaction order that
-   * proves it was found either.
-   */
+  /** Set if the level in `holds` is only presumed: no anomaly rules it out, but no order that proves it was found. */
   readonly isUnproven?: true;
 }
 
@@ -37,10 +31,7 @@ export interface IsolationJudgement extends Judgement {
  */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
-/**
- * Step limit of the search for an order that proves a weaker isolation level: this many steps per transaction, plus
- * `LEAST_STEPS`.
- */
+/** The search for an order proving a weaker isolation level gets this many steps per transaction, plus `LEAST_STEPS`. */
 const STEPS_A_TRANSACTION = 20;
 const LEAST_STEPS = 100_000;
 
@@ -99,10 +90,7 @@ export function judgeIsolation(
   return { ...searched, ...(searched.verdict === 'ok' ? { holds } : strongestLevel(ISOLATION[1])) };
 }
 
-/**
- * Finds the strongest isolation level that the history satisfies under some order of its writes. Levels stronger than
- * `most` are not tried.
- */
+/** Finds the strongest isolation level, up to `most`, that the history satisfies under some order of its writes. */
 function strongestSatisfied(
   transactions: readonly RecordedTransaction[],
   init: unknown,
@@ -112,8 +100,7 @@ function strongestSatisfied(
   if (most === null) return { holds: null };
   if (units === 'ambiguous') return { holds: most, isUnproven: true };
   for (const holds of ISOLATION.slice(ISOLATION.indexOf(most))) {
-    // Read committed and read uncommitted require only that the known dependencies have no cycle, so they need no
-    // search for a serial order.
+    // These two levels only require the known dependencies to be acyclic, so they need no search for a serial order.
     if (holds === 'read-committed' || holds === 'read-uncommitted') return { holds };
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.after = null;

@@ -57,10 +57,7 @@ export interface SessionViolation {
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;
-  /**
-   * How the checker knows that `expected` is newer than the version returned: from the values in the clients' replies
-   * alone, or from the servers' version order.
-   */
+  /** What shows that `expected` is newer than the version read: the replied values, or the servers' version order. */
   readonly basis: 'values' | 'versions';
 }
 

@@ -45,10 +45,7 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /**
-   * Of the operations on this chain of versions, `fOp` is the one that completed first. `fVersion` is the version that
-   * it read or wrote.
-   */
+  /** `fOp` is the first operation to complete on this chain of versions, and `fVersion` is what it read or wrote. */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;
@@ -99,10 +96,7 @@ export function contradict(u: Block, v: Block): boolean {
   return u.f < v.s && v.f < u.s;
 }
 
-/**
- * Adds an operation invoked at `call` to a cluster or block. Returns true if that raised `s`, the latest
- * invocation.
- */
+/** Adds an operation invoked at `call` to a cluster or block. Returns true if its latest invocation (`s`) increased. */
 export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
   if (call <= zone.s) return false;
   zone.s = call;

@@ -36,15 +36,9 @@ export interface ActField {
 }
 
 export interface ChangeContext {
-  /**
-   * The change's author: the replica's id or, under Raft, an id for the leader's term. An author has seen all its own
-   * earlier changes.
-   */
+  /** The change's author, which has seen all its own earlier changes: a replica's id or, under Raft, a term's id. */
   readonly replica: ReplicaId;
-  /**
-   * The number of replicas. It is absent under a replicated log such as Raft, where a change is decided once for all
-   * replicas.
-   */
+  /** The number of replicas. Absent under a replicated log such as Raft, which decides a change once for all of them. */
   readonly copies?: number;
   readonly id?: OperationId;
   /** `client` is the client that made the request. `shown` is the content that it last saw for this key, if known. */
@@ -78,10 +72,7 @@ export interface ModeSwitchContext {
   readonly copies: number;
   /** Time of the consistency mode switch. Equal on all replicas, so it identifies the switch. */
   readonly since: Micros;
-  /**
-   * How replicas agree after the switch. With `log`, a replicated log orders all changes. With `versions`, each replica
-   * answers independently.
-   */
+  /** How replicas agree after the switch: a replicated log orders changes (`log`), or each acts alone (`versions`). */
   readonly to: AgreesBy;
 }
 
@@ -147,15 +138,9 @@ export interface Kind {
   readonly acts?: readonly ActionSpec[];
   /** If set, clients may send only these requests, and no plain writes. */
   readonly only?: readonly ('pay' | 'add')[];
-  /**
-   * Adapts this data type to the options that a scenario gives it. Returns the fields and methods of `Kind` that should
-   * be replaced.
-   */
+  /** Returns the fields and methods of `Kind` to replace, given the options that a scenario sets for this data type. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
-  /**
-   * Set for a CRDT that decides whether to refuse a change by looking at what the other replicas have confirmed. Its
-   * `change` function is then given their last known contents.
-   */
+  /** Set if the CRDT's `change` needs the other replicas' last known contents to decide whether to refuse a change. */
   readonly needsOthers?: true;
   /**
    * Background maintenance that each replica performs on a CRDT once a second, such as passing unused spending rights
@@ -174,10 +159,7 @@ export interface Kind {
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
-  /**
-   * Explains a refusal: called after `change` has returned null, it returns the limit that was exceeded. If it is
-   * absent or returns null, the reason is an insufficient balance.
-   */
+  /** Called after `change` returns null, to say which limit was exceeded. If there is none, the balance was too low. */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
    * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the
@@ -186,22 +168,13 @@ export interface Kind {
   readonly join?: (a: Content, b: Content) => Content;
   /** Converts a CRDT's content when the consistency mode switches. If absent, the content is kept as is. */
   readonly move?: (content: Content, moving: ModeSwitchContext) => Content;
-  /**
-   * A variant of this data type that keeps concurrent versions side by side (as siblings) until the next write replaces
-   * them.
-   */
+  /** A variant of this data type that keeps concurrent versions as siblings until the next write replaces them. */
   readonly siblings?: Siblings;
   /** A variant of this data type that resolves two concurrent versions by keeping the greater number. */
   readonly greatest?: Siblings;
-  /**
-   * Set for a CRDT that accepts plain writes. Such a write is merged into the current content as an `add`, instead of
-   * replacing it.
-   */
+  /** Set for a CRDT that accepts plain writes, which it merges into its content as an `add` instead of replacing it. */
   readonly mergesWrites?: true;
-  /**
-   * Counts the acknowledged changes in `asked` that are provably missing from a replica's `content`. `first` is the
-   * key's initial content.
-   */
+  /** Counts the acknowledged changes in `asked` that `content` provably lacks. `first` is the key's initial content. */
   readonly missing?: (
     content: Content,
     asked: readonly RequestedChange[],
@@ -212,15 +185,9 @@ export interface Kind {
    * detect duplicate operations themselves define this method. They must run on a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /**
-   * Returns a change that pre-emptively cancels the operation `id`, so that it has no effect if it arrives later.
-   * Returns null if that operation has already arrived.
-   */
+  /** A change that cancels operation `id` in advance, in case it arrives later. Null if it has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /**
-   * Called when the service is overloaded. Returns a change that records `change` as declined, to be applied in its
-   * place. Returns null if this kind of change is never declined.
-   */
+  /** Under overload, returns a substitute that records `change` as declined, or null if it is never declined. */
   readonly decline?: (change: Change) => Change | null;
   /** The other services that must be called to complete this change. Empty if operation `id` is already in progress. */
   readonly needs?: (
@@ -242,10 +209,7 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/**
- * Pairs of replica id and count, sorted by id. It is not an array indexed by id, because under Raft the id stands for
- * the leader's term and can be large.
- */
+/** Pairs of replica id and count, sorted by id. Ids are not array indices: under Raft they are terms and can be large. */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>
@@ -259,10 +223,7 @@ export function combined(a: Counts, b: Counts, combine: (a: number, b: number) =
   return [...counts].sort(([one], [other]) => one - other);
 }
 
-/**
- * Merges two sets of per-replica counts by taking the maximum for each replica. Counts only grow, so the greater one is
- * the newer.
- */
+/** Merges two sets of per-replica counts by taking each maximum. Counts only grow, so the greater is the newer. */
 export const greater = (a: Counts, b: Counts): Counts =>
   combined(a, b, (one, other) => Math.max(one, other));
 

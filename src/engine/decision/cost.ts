@@ -1,7 +1,4 @@
-/**
- * Estimates costs in rupees by multiplying three factors: the real system's request rate, how often an outcome occurs
- * per request in the simulation, and the price of that outcome.
- */
+/** Estimates a cost in rupees as the real request rate × the simulated outcomes per request × the price per outcome. */
 import { sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
@@ -14,10 +11,7 @@ export interface OutcomeCosts {
   readonly late: number;
 }
 
-/**
- * Estimates the money lost during one hour of a failure. `cell` holds the results of simulating that failure at one
- * consistency level.
- */
+/** Estimates the money lost in one hour of a failure, from its simulated results (`cell`) at one consistency level. */
 export function hourCostOf(
   { sites, prices, data }: DecisionInput,
   cell: CellSummary,

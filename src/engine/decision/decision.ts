@@ -40,10 +40,7 @@ export const DEFAULT_PRICES = {
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /**
-   * The percentage of real traffic that goes to contended keys. The simulated rate of lost writes is assumed to apply
-   * only to this part of the traffic.
-   */
+  /** The percentage of real traffic on contended keys. The simulated rate of lost writes is applied only to this part. */
   busyKeysPercent: 0.1,
   /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
@@ -54,10 +51,7 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /**
-   * Maximum total number of replicas and data centres. Each of them becomes one site in the generated scenario, and a
-   * scenario can have at most 64 sites.
-   */
+  /** Maximum total of replicas and data centres. Each becomes a site, and a scenario can have at most 64 sites. */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,
@@ -96,10 +90,7 @@ export interface DecisionInput {
   readonly prices: Prices;
 }
 
-/**
- * `DecisionInput` as written in a file. There, a round-trip time may also be null, if the time for the reverse
- * direction is given, or 'estimate', to have it estimated.
- */
+/** `DecisionInput` as written in a file: a round trip may also be null (use the reverse direction's) or 'estimate'. */
 export interface DecisionFile extends Omit<DecisionInput, 'roundTripsMs'> {
   readonly version: 1;
   readonly kind: 'decision';

@@ -66,10 +66,7 @@ export const gridTask = (
   seed: number,
 ): GridTask => ({ run: { ...run, seed }, sites: decision.sites.length, failures });
 
-/**
- * Latency percentiles in ms, by the nearest-rank method. A percentile is Infinity if the request at that rank got no
- * reply, and null if there were no requests.
- */
+/** Nearest-rank latency percentiles in ms. Infinity if the request at that rank got no reply; null with no requests. */
 export interface Percentiles {
   readonly p50: number | null;
   readonly p99: number | null;

@@ -1,7 +1,4 @@
-/**
- * Load test: finds the highest write rate at which a consistency level answers 99% of writes within the deadline, by
- * doubling the rate and then bisecting.
- */
+/** Doubles and then bisects to find the top write rate at which a consistency level answers 99% of writes in time. */
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -43,8 +40,7 @@ export interface LoadPoint {
 function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number): LoadPoint | null {
   const { sites, deadline } = decision;
   const total = sumBy(sites, ({ rate }) => rate);
-  // Spread the offered load over as many clients as the limit allows, because with only a few clients the requests
-  // would arrive in bursts.
+  // Spread the load over as many clients as the limit allows; with only a few, requests would arrive in bursts.
   const room = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
   const spare = room - sumBy(sites, ({ replicas }) => replicas);
   const traffic = sites.map(({ rate, replicas }) => {

@@ -39,7 +39,7 @@ export interface RunFigures {
   readonly sites: readonly SiteFigures[];
   /** Messages sent for clients' requests during the failure. */
   readonly messages: number;
-  /** Acknowledged updates of a CRDT that no replica has. */
+  /** Number of acknowledged CRDT updates that were lost: no replica holds them. */
   readonly lostMerges: number;
 }
 
@@ -58,10 +58,7 @@ const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILUR
  */
 class Tally implements Observer {
   messages = 0;
-  /**
-   * Maps each replicated write to the version that it was based on. This is tracked here because the history has that
-   * information only for acknowledged writes.
-   */
+  /** Maps each replicated write to the version it was based on. The history has this only for acknowledged writes. */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {

@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * The unavailability that another consistency level must get below to count as better than `hourly`: 20 % lower, and a
- * further minute per year. Smaller gains count as ties, because the inputs are only assumptions.
+ * The unavailability that another consistency level must get below to beat `hourly`: 20 % less, minus one more minute
+ * per year. Smaller gains count as ties, since the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -21,9 +21,7 @@ export interface Standing {
    * over half of some data centre's requests miss their deadline.
    */
   readonly struck: 'breaks' | 'not-guaranteed' | 'too-slow' | null;
-  /**
-   * Number of runs simulated with this consistency level. `lostWrites` and `doubledWrites` are totals over these runs.
-   */
+  /** The number of runs simulated with this consistency level. `lostWrites` and `doubledWrites` are totals over them. */
   readonly runs: number;
   readonly lostWrites: number;
   readonly doubledWrites: number;
@@ -48,21 +46,13 @@ export interface Recommendation {
    * of failure lasts. The smallest such change is used. Null if there is none.
    */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
-  /**
-   * The best of the rejected consistency levels, by availability. Null unless it is more available than the recommended
-   * level.
-   */
+  /** The most available of the rejected consistency levels. Null unless it is more available than the chosen one. */
   readonly forgone: Standing | null;
-  /**
-   * If no consistency level meets the requirements, holds the two levels that come closest: those with the fewest lost
-   * writes and double spends.
-   */
+  /** If no consistency level meets the requirements: the two levels with the fewest lost writes and double spends. */
   readonly nearest: readonly Standing[];
 }
 
-/**
- * True if `level` is safe for this data. Payments and sales are read-modify-writes, so they need a total order per key.
- */
+/** True if `level` is safe for this data. Payments and sales are read-modify-writes and need a total order per key. */
 function isGuaranteed({ data, sites }: DecisionInput, level: DecisionLevel): boolean {
   if (level === 'LOCAL_SERIAL') return sites.filter(({ rate }) => rate > 0).length === 1;
   return data === 'merges' || level === 'RAFT' || level === 'SERIAL';

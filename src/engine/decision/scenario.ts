@@ -1,7 +1,4 @@
-/**
- * Builds the scenario that is simulated for each consistency level. Each data centre is modelled as one hub site, where
- * its clients are, plus one site for each of its replicas.
- */
+/** Builds the scenario for each consistency level. A data centre is a hub site for clients plus a site per replica. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
@@ -171,10 +168,7 @@ export interface RunShape {
   readonly end?: Micros;
 }
 
-/**
- * Builds a run without failures, with seed 1, that uses the consistency level `level`. The scenario's `sites` list
- * begins with the data centres of `decision`, in the same order.
- */
+/** Builds a failure-free run at `level`, with seed 1. Its `sites` begin with the data centres of `decision`, in order. */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;

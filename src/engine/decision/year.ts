@@ -1,7 +1,4 @@
-/**
- * Computes a metric's total over a year. The inputs are its hourly rate in normal operation and under each kind of
- * failure, each weighted by the hours per year spent in that state.
- */
+/** Computes a metric's yearly total from its hourly rate in each state (normal or a failure) and that state's hours. */
 import type { FailureKind } from '../scenario/failures.ts';
 import { HOURS_A_YEAR, sumBy } from './decision.ts';
 import type { DecisionInput, TroubleKind } from './decision.ts';
@@ -43,10 +40,7 @@ export interface Crossing {
   readonly more: boolean;
 }
 
-/**
- * The break-even point of two options: how many hours a year the failure `kind` must last for their yearly costs to be
- * equal. Null if no possible number of hours makes them equal.
- */
+/** Returns the hours a year of failure `kind` at which the two options cost the same, or null if they never do. */
 export function breakEvenOf(
   own: Hourly,
   rival: Hourly,

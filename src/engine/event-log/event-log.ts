@@ -22,10 +22,7 @@ const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/**
- * An event log line that is still open: repeats of the same event are merged into it. It is mutable for speed, and an
- * immutable line is built from it when the log is read.
- */
+/** An event log line that can still absorb repeats of its event. It is mutable for speed; readers get immutable lines. */
 interface Entry {
   /** Copy-on-write token of the log that owns this entry. Any other log must copy it before writing. */
   readonly pen: object;
@@ -40,10 +37,7 @@ interface Entry {
    * replaced by 0. The list is empty if the user issued none of them.
    */
   readonly hands: readonly OperationId[];
-  /**
-   * `happening` is the latest of the events merged into this log entry. `events` is the length of the operation history
-   * when it happened.
-   */
+  /** `happening` is the latest event merged into this entry; `events` is the operation history's length at that time. */
   happening: Happening;
   events: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -52,10 +46,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/**
- * This is a separate function for speed. If its closure were inside `manualIdsIn`, V8 would allocate memory on every
- * call of that function.
- */
+/** A separate function for speed: if this closure were in `manualIdsIn`, V8 would allocate on every call of it. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -73,7 +64,7 @@ export class EventLog implements Observer {
   private begun = 0;
   /** Ownership token for copy-on-write entries. Replaced on every clone. */
   private pen = {};
-  /** Numbers of violations and lost writes already logged. */
+  /** How many violations and lost writes have already been logged. */
   private violations = 0;
   private lostWrites = 0;
   private reunitedAt: Micros | null = null;
@@ -246,10 +237,7 @@ export class EventLog implements Observer {
     return NOTHING;
   }
 
-  /**
-   * Finds a recent log entry of which this event is a repeat, and returns it ready to be modified. Returns null if the
-   * event needs an entry of its own.
-   */
+  /** Returns the recent log entry that this event repeats, ready to be modified, or null if there is none. */
   private repeated(
     now: Micros,
     topic: number,

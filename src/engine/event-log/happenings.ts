@@ -96,15 +96,9 @@ export interface LogPolicy<H = Happening> {
    * are merged. Events of the user's operations are never merged with those of background traffic.
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
-  /**
-   * Returns the ids of the operations that this event's log line mentions. An id of 0 stands for the initial version
-   * and is not an operation.
-   */
+  /** The ids of the operations that this event's log line mentions. Id 0 is the initial version, not an operation. */
   readonly names?: (happening: H) => readonly OperationId[];
-  /**
-   * Several events can merge into one log line, whose `all` field lists the links or replicas involved. This returns
-   * the indices that this event adds to that list.
-   */
+  /** The link or replica indices that this event adds to the `all` list of a log line that merges several events. */
   readonly lists?: (happening: H) => readonly number[];
   /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
@@ -236,10 +230,7 @@ const LOG_POLICIES: {
 
 export type NumberedLogPolicy = LogPolicy & { readonly number: number };
 
-/**
- * For each kind of event, the rules for how the event log records and merges it. They are looked up for every event, so
- * all are given the same object shape, which V8 reads faster.
- */
+/** Each event kind's rules for logging and merging. This is a hot lookup, so all share one object shape for V8. */
 const BY_KIND = /* @__PURE__ */ byKind();
 
 function byKind(): ReadonlyMap<string, NumberedLogPolicy> {

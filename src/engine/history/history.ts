@@ -46,7 +46,7 @@ export interface OperationRecord {
   readonly reply?: Reply | undefined;
 }
 
-/** An invocation or completion as the online checkers receive it. Every field is always written, for speed. */
+/** An invocation or completion, as passed to the checkers during a run. For speed, every field is always set. */
 export interface HistoryEvent {
   readonly index: number;
   readonly time: Micros;
@@ -62,7 +62,7 @@ export interface HistoryEvent {
   readonly operation: OperationId;
   /** The new version for a write, update or CAS; the returned version for an ok read. */
   readonly version?: VersionId | undefined;
-  /** For an ok update, the version it saw. For an invoked or ok CAS, the expected version. */
+  /** For a successful update, the version that it read. For a CAS that was invoked or succeeded, the expected version. */
   readonly seen?: VersionId | undefined;
   readonly why?: Why | undefined;
 }

@@ -1,7 +1,4 @@
-/**
- * Converts a simulated run's operations to history events of the `update-register` model. That is the form used by
- * exported history files and by the offline checker.
- */
+/** Converts a run's operations to `update-register` history events, as used by exports and the offline checker. */
 import type { OperationRecord } from './history.ts';
 import type { RecordedEvent } from './recorded.ts';
 
@@ -24,8 +21,7 @@ export function recordedEventsOf(
     const value = isRead ? seen!.id : f === 'update' ? [seen!.id, record.id] : made;
     return [invoke, { process, type: 'ok', f, value, key }];
   }
-  // Only an unknown outcome is exported as `info`. Anything else that gets here had no effect, such as a
-  // compare-and-set whose expected value did not match, so it is exported as `fail`.
+  // Export an unknown outcome as `info`. Anything else here had no effect (a CAS mismatch, say), so it is a `fail`.
   const type = outcome === 'unknown' ? 'info' : 'fail';
   return [invoke, { process, type, f, value: asked, key }];
 }

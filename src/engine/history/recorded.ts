@@ -23,26 +23,20 @@ export type RecordedModel =
   /** The two `eventual-` models guarantee only convergence, like Maelstrom's set, broadcast and counter workloads. */
   | 'eventual-set'
   | 'eventual-counter'
-  /**
-   * The model of an exported simulation of CRDTs or multi-step payments. Such data is not a register, so the history is
-   * not checked for linearizability.
-   */
+  /** An exported run of CRDTs or multi-step payments. These are not registers, so linearizability is not checked. */
   | 'unchecked'
   /** The model name that earlier releases used when exporting CRDT histories. */
   | 'merging';
 
 export interface RecordedEvent {
-  /**
-   * The process (client) that made the operation. It has at most one operation open at a time, and makes no more after
-   * an `info` event (unknown outcome).
-   */
+  /** The process (client). It has at most one open operation, and starts no more after an `info` (unknown outcome). */
   readonly process: number | string;
   /** `info` means an unknown outcome: the operation may take effect at any later time, or never. */
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   /** The operation's name: read, write, update, cas, get, put, append, acquire, release, txn, transfer, add, ... */
   readonly f: string;
   readonly value: unknown;
-  /** The independent object that the event concerns; null if the history has only one. */
+  /** The key of the independent object (such as a register) that the event concerns; null if the history has only one. */
   readonly key: string | null;
   /** A read made after the system was given time to settle (Jepsen's `:final? true`). */
   readonly isFinal?: true;
@@ -65,7 +59,7 @@ export function tableOf(value: unknown): Table | null {
     : null;
 }
 
-/** The initial value of `key`. An object `init` has a value per key; any other applies to all keys. */
+/** The initial value of `key`. If `init` is an object, it has a value per key; otherwise it applies to all keys. */
 export function firstUnder(init: unknown, key: string | null): unknown {
   const table = key === null ? null : tableOf(init);
   return table ? (table[key!] ?? null) : init;
@@ -77,15 +71,10 @@ export interface RecordedOperation {
   readonly process: number | string;
   readonly f: string;
   readonly key: string | null;
-  /**
-   * `asked` is the value in the operation's invocation event. `answered` is the value in its completion event, or null
-   * if it has none.
-   */
+  /** `asked` is the value in the invocation event; `answered` is the value in the completion event, or null. */
   readonly asked: unknown;
   readonly answered: unknown;
-  /**
-   * The outcome, in Jepsen's terms. `info` means that it is unknown, which includes an operation that never completed.
-   */
+  /** The outcome, in Jepsen's terms. `info` means unknown, which includes an operation that never completed. */
   readonly type: 'ok' | 'fail' | 'info';
   /** Indices of the invocation and completion events. `end` is Infinity if the outcome is unknown. */
   readonly call: number;

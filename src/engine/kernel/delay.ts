@@ -40,10 +40,7 @@ function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): 
   return sampleMixture(delay.parts, draw);
 }
 
-/**
- * Samples a weighted mixture of delay distributions with one random number. `draw` first selects a distribution by
- * weight, and is then rescaled to [0, 1) to sample it.
- */
+/** Samples a weighted mixture with one random number: `draw` picks a part, then is rescaled to [0, 1) to sample it. */
 function sampleMixture(
   parts: readonly { readonly weight: number; readonly of: Delay }[],
   draw: number,

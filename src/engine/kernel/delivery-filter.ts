@@ -13,10 +13,7 @@ import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 
-/**
- * Maximum number of inputs that may wait for a paused host. For scale, a minute of heartbeats among five replicas is
- * 2,400 messages.
- */
+/** Maximum number of inputs waiting for a paused host. A minute of heartbeats among five replicas is 2,400 messages. */
 export const BACKLOG_MAX = 4096;
 
 /** A timer that expired while its host was paused: its index and the deadline it had. */
@@ -46,10 +43,7 @@ export class DeliveryFilter {
       ) ?? Array.from({ length: hosts }, () => []);
   }
 
-  /**
-   * Returns true if the message can be delivered now. If not, this method drops or queues it. `from` is the index of
-   * the sending host, or -1 if the sender is not a host.
-   */
+  /** True if the message can be delivered now; otherwise drops or queues it. `from` is the sending host, or -1. */
   admits(transit: Transit, from: number, replica: Replica): boolean {
     const { pairs } = this;
     if (from >= 0 && pairs.any) {

@@ -50,10 +50,7 @@ export class Effects implements Out<ProtocolTypes> {
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /**
-   * A bit mask of the replicas to which a message has already been sent while handling the current input. A replica's
-   * bit is its index modulo 16.
-   */
+  /** A bit mask of the replicas already sent a message for the current input. A replica's bit is its index modulo 16. */
   private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
@@ -62,7 +59,9 @@ export class Effects implements Out<ProtocolTypes> {
     this.noted = noted;
   }
 
-  /** Starts collecting the effects of one input to `replica`. `afterSync`: the input is a finished disk sync. */
+  /**
+   * Starts collecting the effects of one input to `replica`. `afterSync` is true if that input is a finished disk sync.
+   */
   begin(replica: Replica, reason: Reason, afterSync: boolean): void {
     this.count = 0;
     this.written = 0;
@@ -129,10 +128,7 @@ export class Effects implements Out<ProtocolTypes> {
     return this.written === before;
   }
 
-  /**
-   * Returns the sequence number for the next message of this class to `to`. The numbering counts only the messages sent
-   * while handling the current input.
-   */
+  /** The sequence number of the next message of this class to `to`, counting only those sent for the current input. */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.count; i++) {

@@ -45,10 +45,7 @@ export function messageTo(
   );
 }
 
-/**
- * Builds the message that carries a request from a client or a calling service. It is sent only once the sender's
- * journal is on disk up to the position `after`.
- */
+/** Builds a request message from a client or service. It is held until the sender's journal is on disk up to `after`. */
 export function requestTo(
   to: Replica,
   from: Endpoint,

@@ -11,15 +11,11 @@ const HORIZON: Micros = 2 ** 33;
 const ROOT = 3;
 
 export class EventQueue {
-  // The keys of a 4-ary min-heap. Unused slots hold Infinity, so that the code can always compare all four children of
-  // a node without a bounds check.
+  // The keys of a 4-ary min-heap. Unused slots hold Infinity, so comparing four children needs no bounds check.
   private keys = new Float64Array(64).fill(Infinity);
   private values = new Int32Array(64);
   private end = ROOT;
-  /**
-   * True if the heap's root was popped and its slot is still empty. The next push fills that slot, which saves the
-   * usual step of moving the last event to the root.
-   */
+  /** True while the popped root's slot is empty. The next push fills it, which saves moving the last event there. */
   private vacant = false;
   private base: Micros = 0;
   private sequence = 0;
@@ -86,7 +82,7 @@ export class EventQueue {
     let hole = ROOT;
     let child = ROOT + 1;
     while (child < end) {
-      // Find the smallest child without branches, which the CPU would often mispredict here.
+      // Find the smallest child without conditional jumps, which the CPU would often mispredict here.
       const left = child + +(keys[child + 1]! < keys[child]!);
       const right = child + 2 + +(keys[child + 3]! < keys[child + 2]!);
       const least = left + (right - left) * +(keys[right]! < keys[left]!);
@@ -132,7 +128,10 @@ export class EventQueue {
     return least;
   }
 
-  /** Refills the empty heap from `far`, moving `base` to the earliest far event. */
+  /**
+   * Refills the empty heap with the far-future events in `far`, and moves the time origin `base` to the earliest of
+   * them.
+   */
   private advance(): void {
     if (this.far.length === 0) throw new RangeError('the event queue is empty');
     this.base = this.nearestFar();

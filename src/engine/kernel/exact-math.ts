@@ -3,8 +3,7 @@
  * functions are implementation-defined and differ between browsers. Relative error is below 1e-15 for ln and exp.
  */
 
-// ln 2 is split into `LN2_HIGH + LN2_LOW`. The high part ends in 21 zero bits, so multiplying it by an integer exponent
-// causes no rounding error.
+// ln 2 = `LN2_HIGH + LN2_LOW`. The high part ends in 21 zero bits, so multiplying it by an integer exponent is exact.
 const LN2_HIGH = 0.6931471803691238;
 const LN2_LOW = 1.9082149292705877e-10;
 
@@ -47,7 +46,7 @@ export function exp(x: number): number {
   return scale(sum, n);
 }
 
-/** base to the power `exponent`, for base > 0. Relative error grows with |exponent * ln(base)|. */
+/** Raises `base`, which must be positive, to `exponent`. The relative error grows with |exponent * ln(base)|. */
 export function power(base: number, exponent: number): number {
   return exp(exponent * ln(base));
 }

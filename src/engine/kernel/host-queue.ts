@@ -19,14 +19,11 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/**
- * Limit on queued inputs of all kinds. It applies when a queue's own `bound` counts only client requests, so that other
- * messages cannot pile up without limit.
- */
+/** Limit on queued inputs of all kinds, for queues whose own `bound` counts only client requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {
-  /** Maximum number of waiting inputs, excluding the one in service. */
+  /** Maximum number of waiting inputs, excluding the one being processed. */
   private readonly bound: number;
   /** If true, `bound` limits only new requests, not other messages, so that work in progress can finish. */
   private readonly countsRequests: boolean;
@@ -34,7 +31,7 @@ export class HostQueue {
   private waiting: Waiting[] = [];
   /** Number of requests in `waiting`, excluding one that is being processed. */
   private requests = 0;
-  /** Time at which the input in service finishes; Infinity if idle. */
+  /** Time at which the input being processed finishes; Infinity if the host is idle. */
   private endsAt: Micros = Infinity;
 
   constructor(bound: number, countsRequests = false) {
@@ -42,7 +39,7 @@ export class HostQueue {
     this.countsRequests = countsRequests;
   }
 
-  /** Number of inputs, including the one in service. */
+  /** Number of inputs in the queue, including the one being processed. */
   get length(): number {
     return this.waiting.length;
   }
@@ -62,7 +59,7 @@ export class HostQueue {
     return this.waiting.length === 1 ? this.begin(now) : Infinity;
   }
 
-  /** Finishes the input due at `now`. Returns it and when the next input finishes; null if none is due now. */
+  /** Finishes the input due at `now`. Returns that input and the next input's finish time, or null if none is due. */
   end(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
     const [first] = this.waiting;
     if (this.endsAt !== now || !first) return null;

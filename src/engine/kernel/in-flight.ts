@@ -39,8 +39,7 @@ export class InFlight {
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.rows, this.deaths]) {
-      // Each `row` is a list of lost messages in order of loss time. If even its last loss is before `since`, the whole
-      // list can be skipped.
+      // Each `row` lists lost messages in order of loss, so skip the row if its last loss is before `since`.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
     }

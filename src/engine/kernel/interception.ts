@@ -46,7 +46,7 @@ const DUPLICATE_SALT = 0x51;
 export class Interception {
   private readonly port: InterceptionPort;
   private readonly manualReply: ManualReply;
-  /** Release time, by id, of each message that is held or will be held on arrival. */
+  /** Maps the id of each message that is held, or will be held on arrival, to the time of its release. */
   private stopped: ReadonlyMap<number, Micros>;
   private held: readonly Transit[];
   /** Interventions whose target message has not appeared yet. */
@@ -54,15 +54,9 @@ export class Interception {
   /** Times of interventions whose target message does not exist. */
   private missed: readonly Micros[];
   private doubled: number;
-  /**
-   * Maps the id of a duplicated message to the id of its original. It covers only messages that must take effect once,
-   * however many copies arrive.
-   */
+  /** Maps a duplicate's id to its original's, for messages that must take effect once however many copies arrive. */
   private readonly same: Map<number, number>;
-  /**
-   * Ids of the duplicated messages of which one copy has already been delivered, so that further copies do not take
-   * effect.
-   */
+  /** Ids of the duplicated messages that have already been delivered once, so that further copies have no effect. */
   private readonly letIn: Set<number>;
 
   constructor(port: InterceptionPort, original?: Interception) {
@@ -94,10 +88,7 @@ export class Interception {
     return this.stopped.size + this.awaited.length + this.missed.length > 0;
   }
 
-  /**
-   * The times of the interventions, such as dropping a message, whose target message was not found and can no longer be
-   * sent.
-   */
+  /** The times of interventions, such as dropping a message, whose target was not found and can no longer be sent. */
   get inVain(): readonly Micros[] {
     const gone = this.awaited.filter(({ serves }) => this.port.clients.isOver(serves));
     return [...this.missed, ...gone.map(({ at }) => at)];
@@ -118,18 +109,17 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // The target message is not in flight. Do nothing if this is the automatic release at the end of a timed hold
-    // (`isOwn`), because it could cancel a later hold by mistake.
+    // The message is not in flight. Ignore a timed hold's own release (`isOwn`), which could cancel a later hold.
     if (act.isOwn) return;
     if (act.deed === 'release') {
-      // Cancel any pending hold for this message.
+      // A release cancels any hold that is still waiting for this message to be sent.
       this.awaited = this.awaited.filter((hold) => hold.deed !== 'hold' || !isSame(hold, act));
     } else if (act.serves === 0 || clients.isOver(act.serves)) {
       this.missed = [...this.missed, act.at];
     } else this.awaited = [...this.awaited, act];
   }
 
-  /** Called when a message arrives. Returns true if it must not be delivered, or not yet. */
+  /** Called when a message arrives. Returns true if the message must be dropped or held back instead of delivered. */
   intercepts(transit: Transit): boolean {
     return this.stops(transit) || this.manualReply.takes(transit);
   }
@@ -194,8 +184,7 @@ export class Interception {
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
-    // If the message is already waiting for another reason (a fault or a paused host), take it out of that queue and
-    // add it to the messages that the user is holding back.
+    // If the message is already waiting because of a fault or a paused host, move it to the user's held messages.
     if (this.takeOut(transit)) this.wait(transit);
   }
 
@@ -210,10 +199,7 @@ export class Interception {
     if (!this.isRepeat(transit) && !this.manualReply.takes(transit)) this.port.arrive(transit);
   }
 
-  /**
-   * True if this message is a duplicate and another copy of it has already been delivered. The duplicate is then
-   * recorded as delivered, but its receiver does not process it.
-   */
+  /** True if another copy of this message was already delivered. This one then counts as delivered, but is ignored. */
   private isRepeat(transit: Transit): boolean {
     const first = this.same.get(transit.id);
     if (first === undefined) return false;

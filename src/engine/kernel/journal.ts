@@ -17,8 +17,7 @@ export class Journal {
   }
 
   push(record: JournalRecord): void {
-    // Clones share the `records` array. If another clone has already appended to it, copy this journal's part before
-    // writing.
+    // Clones share the `records` array. If another clone has appended to it, copy this journal's part first.
     if (this.records.length !== this.length) this.records = this.slice();
     this.records.push(record);
     this.length++;

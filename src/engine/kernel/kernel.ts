@@ -47,7 +47,7 @@ export class Kernel implements ClientOut {
   private readonly interception: Interception | null;
   private readonly alarms: (Alarm | undefined)[];
   private readonly freeAlarms: number[];
-  /** Pending interventions by time, ties in list order. */
+  /** Pending interventions, sorted by time. Those at the same time keep the order in which they were listed. */
   private interventions: readonly ResolvedIntervention[];
   private started: boolean;
 

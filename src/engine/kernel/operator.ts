@@ -8,13 +8,19 @@ export type OperatorRequest = Extract<
   { kind: 'members' | 'takeover' | 'transfer' }
 >;
 
-/** The highest epoch on any of the service's replicas. A forced takeover must use a higher one. */
+/**
+ * The highest epoch (the number of the latest forced takeover) on any of the service's replicas. A new takeover must
+ * use a higher one.
+ */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(
     ...replicas.map((one) => (one.service === service && one.protocol.branches?.rank(one)) || 0),
   );
 
-/** Converts an operator's request to an input for `replica`; null if it does not concern that replica. */
+/**
+ * Converts an administrative request (membership change, takeover or leadership transfer) to an input for `replica`.
+ * Null if it does not concern that replica.
+ */
 export function operatorInput(
   request: OperatorRequest,
   replica: ReplicaId,

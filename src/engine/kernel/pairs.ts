@@ -1,7 +1,4 @@
-/**
- * Faults that drop (`block`) or queue (`hold`) the messages from one host to another. They take effect when a message
- * arrives, not while it is in transit.
- */
+/** Faults that drop (`block`) or queue (`hold`) one host's messages to another. They act on arrival, not in transit. */
 
 export type HostPair = readonly [from: number, to: number];
 /** `block` drops arriving messages. `hold` queues them until the pair is released. */

@@ -40,7 +40,9 @@ export type LossReason = 'cut' | 'loss' | 'resent' | 'down' | 'overload' | 'bloc
 
 export type InterceptAction = 'drop' | 'double' | 'hold' | 'release';
 
-/** A message from sending to delivery or loss. Only the network changes `route`, `dueAt` and `fate`. */
+/**
+ * A message, from when it is sent until it is delivered or lost. Only the network changes `route`, `dueAt` and `fate`.
+ */
 export interface Flight {
   readonly id: number;
   readonly service: number;
@@ -71,10 +73,7 @@ export interface Flight {
 }
 
 export interface ClientPort {
-  /**
-   * The operations recorded so far. When the user answers a request by hand in place of a replica, they are searched
-   * for the version that the answer should carry.
-   */
+  /** The operations so far. They are searched for the right version when the user answers in place of a replica. */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;
@@ -87,10 +86,7 @@ export interface ClientPort {
   alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void;
   /** Called when a reply reaches a client, possibly after the operation has closed. */
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void;
-  /**
-   * Called when the network duplicates a client's request. One refusal then no longer ends the operation, because the
-   * other copy may still succeed.
-   */
+  /** Called when the network duplicates a request. One refusal then no longer ends it, as the other copy may succeed. */
   sentAgain(id: OperationId): void;
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
@@ -123,7 +119,6 @@ export interface Observer {
   /** Called just before a replica processes a request. */
   invoked?(now: Micros, slot: Slot, request: Request): void;
   overloaded?(now: Micros, slot: Slot, request: Request): void;
-  /** Called after a replica has handled `input`. */
   stepped?(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void;
   responded?(now: Micros, slot: Slot, id: OperationId, reply: Reply): void;
   noted?(now: Micros, slot: Slot, note: { readonly kind: string }): void;
@@ -132,15 +127,9 @@ export interface Observer {
   restarted?(now: Micros, slot: Slot): void;
   cutChanged?(now: Micros, fibre: number, cut: boolean): void;
   waiting?(now: Micros, flight: Flight, why: 'held' | 'paused'): void;
-  /**
-   * Called when an intervention, such as a drop or a hold, is applied to a message. For a drop, the `died` callback is
-   * called next.
-   */
+  /** Called when an intervention, such as a drop or a hold, acts on a message. For a drop, `died` is called next. */
   touched?(now: Micros, action: InterceptAction, flight: Flight): void;
-  /**
-   * Called when a fault between two hosts, such as holding their messages, begins or ends (`on`). When a hold ends,
-   * this is called before the held messages are delivered.
-   */
+  /** Called when a fault between two hosts begins or ends (`on`), before any messages that it held are delivered. */
   pairChanged?(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void;
   /** A live replica was paused or resumed. `resumed` is called before its backlog is processed. */
   paused?(now: Micros, slot: Slot): void;

@@ -36,7 +36,7 @@ export function purpose(name: string): Purpose {
 
 export const upper = (x: number): number => Math.floor(x * 2 ** -32) | 0;
 
-/** The id (non-negative) that marks all messages caused by one attempt of a client operation. */
+/** Returns a non-negative id for one attempt of a client operation. Every message that the attempt causes carries it. */
 export function attemptCause(id: OperationId, attempt: number): number {
   return id * 128 + (attempt % 128);
 }

@@ -14,16 +14,10 @@ import type { Endpoint, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/**
- * A journal record that the protocol wants to be notified about. Once the record is on disk, the protocol receives a
- * `synced` input.
- */
+/** A journal record whose arrival on disk is reported to the protocol as a `synced` input. */
 interface Announced {
   readonly record: JournalRecord;
-  /**
-   * The record's position in the journal. Records that were truncated from the start of the journal still count, so the
-   * position never changes.
-   */
+  /** The record's position in the journal. It never changes, since records truncated from the start still count. */
   readonly number: number;
   /** The client attempt or timer that caused the record to be appended. */
   readonly reason: Reason;
@@ -163,26 +157,20 @@ export class Replica implements ReplicaView {
     return this.base + this.synced;
   }
 
-  /**
-   * True if the journal has unsynced records and a disk sync is due: either an outgoing message is waiting for those
-   * records, or the sync interval has passed.
-   */
+  /** True if the journal has unsynced records, and either a message is waiting for them or the sync interval is up. */
   get wantsSync(): boolean {
     if (!this.unsynced) return false;
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
   }
 
-  /** Plans a periodic sync and returns its time. Returns null if none is needed or one is already planned. */
+  /** Schedules a periodic disk sync and returns its time. Returns null if none is needed or one is already scheduled. */
   planLazySync(now: Micros): Micros | null {
     if (!this.unsynced || this.lazySyncAt < Infinity) return null;
     this.lazySyncAt = now + this.syncInterval;
     return this.lazySyncAt;
   }
 
-  /**
-   * Called when the periodic disk sync is due. Returns true if a sync should start, and false if there is nothing to
-   * sync or a crash has cancelled this one.
-   */
+  /** Called when the periodic disk sync is due. Returns false if there is nothing to sync or a crash cancelled it. */
   lazySync(now: Micros): boolean {
     if (this.lazySyncAt !== now) return false;
     this.lazySyncAt = Infinity;
@@ -208,8 +196,7 @@ export class Replica implements ReplicaView {
     const before = this.synced;
     // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
     this.synced = Math.max(before, count - this.base);
-    // This sync satisfies the pending periodic sync (`lazySyncDue`), unless records that were appended while it ran are
-    // still unsynced.
+    // The pending periodic sync (`lazySyncDue`) is still needed only if records appended during this sync remain.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;

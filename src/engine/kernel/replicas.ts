@@ -49,7 +49,7 @@ export class Replicas implements HostPort {
   private readonly hostQueues: readonly (HostQueue | null)[];
   private readonly units: readonly Micros[];
   private readonly timers: Timers;
-  /** Name of each service's current protocol. Down or paused replicas may not have switched yet. */
+  /** The name of each service's current protocol. Replicas that are down or paused may not have switched yet. */
   private readonly protocols: string[];
   private readonly deliveryFilter: DeliveryFilter;
   private readonly effects: Effects;
@@ -201,8 +201,7 @@ export class Replicas implements HostPort {
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // Send the messages that were waiting for this sync. This second pass is needed because, on a disk without latency,
-    // the sync started by `beginSync` has already completed.
+    // On a disk without latency, the sync just begun is already complete, so send the messages waiting for it too.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -218,8 +217,7 @@ export class Replicas implements HostPort {
       for (const observer of core.subscribers.crashed)
         observer.crashed(core.now, replica.slot, lost);
     }
-    // If the host was paused, messages were waiting for it to resume. Deliver them now, so that they are treated like
-    // any message that reaches a crashed host.
+    // Deliver the messages that waited while the host was paused, so that they fail like any sent to a crashed host.
     for (const item of this.deliveryFilter.drain(host))
       if (item instanceof Transit) this.receiveLate(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {

@@ -37,7 +37,7 @@ export interface ServiceSpec {
 
 export interface HostSpec {
   readonly site: number;
-  /** Duration of one group commit; null syncs instantly. */
+  /** How long the disk takes to sync one batch of writes (a group commit). If null, syncs are instant. */
   readonly disk: Delay | null;
   readonly clockOffset: Micros;
   /** Microseconds that the clock gains per true second (negative: loses). Defaults to 0. */
@@ -56,17 +56,11 @@ export interface Successor {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly config: object;
   readonly syncInterval: Micros;
-  /**
-   * The journal with which the replica starts after a mode switch, built from its old state. Null means that the
-   * replica keeps its current protocol and state.
-   */
+  /** The replica's journal after a mode switch, built from its old state. Null if it keeps its protocol and state. */
   readonly journal: readonly { readonly kind: string }[] | null;
 }
 
-/**
- * Given a running replica, returns the protocol and configuration that it uses after a consistency mode switch, or null
- * if the replica stays as it is.
- */
+/** Returns the protocol and configuration that a running replica uses after a mode switch, or null if unchanged. */
 export type ModeTransition = (was: ReplicaView) => Successor | null;
 
 /** A scripted or user intervention with names resolved. `act` is passed unchanged to `ClientPort.act`. */
@@ -97,10 +91,7 @@ export type ResolvedIntervention =
       readonly kind: 'set';
       readonly at: Micros;
       readonly what: 'loss' | 'extra' | 'disk' | 'rate';
-      /**
-       * What the change applies to: a link's index when setting `loss` or `extra` delay, a host's index when setting
-       * `disk` delay, and 0 when setting the admission `rate`.
-       */
+      /** The target's index: a link for `loss` or `extra` delay, a host for `disk` delay, 0 for the admission `rate`. */
       readonly index: number;
       readonly value: number;
     }
@@ -155,10 +146,7 @@ export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
   readonly at: Micros;
   readonly client: ClientId;
-  /**
-   * The value with which the user, acting as the server, answers the client's next read. If it is null, the client's
-   * next request fails instead.
-   */
+  /** The value with which the user answers the client's next read. If null, the client's next request fails instead. */
   readonly tells: number | null;
 }
 
@@ -173,10 +161,7 @@ export interface ResolvedMessageIntervention {
   readonly relayed: boolean;
   /** The operation that the message serves; 0 for none. */
   readonly serves: OperationId;
-  /**
-   * Selects the target among the in-flight messages that match this intervention's other fields: its index, in the
-   * order in which they were sent.
-   */
+  /** The target's index, in send order, among the in-flight messages that match this intervention's other fields. */
   readonly nth: number;
   /**
    * True if the simulator scheduled this intervention itself, to release a message that was held for a fixed time. In
@@ -252,7 +237,7 @@ export interface KernelSpec {
   readonly streams?: StreamsFor;
   /** Required for interventions on single messages. */
   readonly interception?: InterceptionFor;
-  /** Required if services call each other. */
+  /** Builds the messages for calls between services. Required if services call each other. */
   readonly calls?: CallsFor;
   readonly clients: ClientPort;
   readonly access: readonly AccessSpec[];

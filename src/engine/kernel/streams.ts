@@ -18,10 +18,7 @@ import type { InFlight } from './in-flight.ts';
 import type { Network } from './spec.ts';
 import type { Transit } from './transit.ts';
 
-/**
- * The retransmission timeout is the round trip time plus a margin for its variance. This is the minimum of that margin
- * in Linux (TCP_RTO_MIN).
- */
+/** Linux's minimum (TCP_RTO_MIN) for the variance margin that a retransmission timeout adds to the round trip time. */
 const LEAST_VARIANCE: Micros = 200_000;
 /** After this long without progress, the connection and its message are abandoned (as in etcd). */
 const CONNECTION_TIMEOUT: Micros = 5_000_000;
@@ -45,10 +42,7 @@ interface Gaps {
 }
 const NONE: Gaps = { missing: [], behind: [] };
 
-/**
- * An upper bound on the number of endpoints (clients plus replicas), so that a connection's sender and receiver can be
- * packed into one number.
- */
+/** Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number. */
 const ENDS = 2 ** 20;
 const connectionOf = ({ from, to }: Transit): number => from * ENDS + to;
 
@@ -139,7 +133,7 @@ export class Streams {
     this.gaps.set(connection, { missing: [...missing, place], behind });
   }
 
-  /** True if an earlier message is still missing, in which case the gap is reported to the sender. */
+  /** True if a message sent before `transit` is still missing, in which case the gap is reported to the sender. */
   private isBehind(transit: Transit, { missing }: Gaps): boolean {
     const { places } = this.port.inFlight;
     const earlier = missing.filter((place) => places[place]!.id < transit.id);

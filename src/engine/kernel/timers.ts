@@ -16,7 +16,7 @@ interface Timer {
   /** Hash of the name, computed lazily, since most per-operation timers never need it. */
   hash: number | null;
   readonly passing: boolean;
-  /** Infinity if the timer is not set. */
+  /** When the timer fires; Infinity if it is not set. */
   deadline: Micros;
   /** Time of the timer's current queued event; Infinity if none. */
   queuedAt: Micros;
@@ -28,7 +28,10 @@ interface Timer {
 export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firings'>>;
 export type QueueTimer = (at: Micros, timer: number) => void;
 
-/** Maps a draw in [0, 1) to a timer's delay: uniform if `mean` is 0, otherwise exponential from `min` on. */
+/**
+ * Maps a random number in [0, 1) to a delay between `min` and `max`: uniform if `mean` is 0, otherwise `min` plus an
+ * exponential delay with that mean.
+ */
 export const timerDelay = (min: Micros, max: Micros, mean: Micros, draw: number): Micros =>
   mean === 0
     ? uniformInteger(min, max, draw)
@@ -38,10 +41,7 @@ export class Timers {
   private timers: (Timer | undefined)[] = [];
   private free: number[] = [];
 
-  /**
-   * Returns the index of the replica's timer called `name`, creating the timer if it does not exist. The caller must
-   * then set the timer's deadline.
-   */
+  /** Returns the index of the replica's timer `name`, creating it if needed. The caller must then set its deadline. */
   of(replica: Replica, name: string): number {
     return replica.timers.get(name) ?? this.create(replica, name);
   }
@@ -51,10 +51,7 @@ export class Timers {
     return (timer.hash ??= hashText(timer.name));
   }
 
-  /**
-   * Sets a timer's deadline. A new event is queued only if the timer does not already have one queued for that time or
-   * earlier.
-   */
+  /** Sets a timer's deadline. Queues an event only if the timer has none queued for that time or earlier. */
   set(index: number, deadline: Micros, queue: QueueTimer): void {
     const timer = this.timers[index]!;
     timer.deadline = deadline;

@@ -39,10 +39,7 @@ export const TRACED = {
   transfer: 28,
 } as const;
 
-/**
- * The maximum number of strings whose hashes are cached. It is enough for all message kinds and keys, and stops one-off
- * strings such as digests from growing the cache without bound.
- */
+/** Limit on cached string hashes: enough for all message kinds and keys, but digests cannot grow the cache forever. */
 const MAX_CACHED_STRINGS = 4096;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -60,9 +57,8 @@ function put(at: number, x: number): number {
 }
 
 export class Trace {
-  /** Low and high halves of the hash. A typed array, because plain fields would be stored as slower floats. */
+  /** The low and high halves of the hash, kept in a typed array because plain fields would be stored as slower floats. */
   private readonly halves = Int32Array.of(0x243f6a88, 0x85a308d3);
-  /** Cache of string hashes, shared by clones. */
   private readonly texts: Map<string, number>;
 
   constructor(texts = new Map<string, number>()) {
@@ -128,10 +124,7 @@ export class Trace {
     lanes[1] = high;
   }
 
-  /**
-   * Folds the buffered numbers into the trace hash if the buffer is nearly full. Returns the buffer index at which to
-   * write the next number.
-   */
+  /** Folds the buffer into the trace hash if it is nearly full. Returns the index at which to write the next number. */
   private flushIfFull(end: number): number {
     if (end < WORDS - 2) return end;
     this.fold(end);
@@ -169,8 +162,7 @@ export class Trace {
     if (typeof value !== 'object' || value === null) return from;
     let end = from;
     if (Array.isArray(value)) {
-      // Arrays get their own indexed loops. If they shared the `for...in` loop that handles objects, V8 would run that
-      // loop more slowly.
+      // Arrays get indexed loops, because sharing the `for...in` loop with objects would make it slower in V8.
       for (let i = 0; i < value.length; i++)
         if (typeof value[i] === 'number') end = put(this.flushIfFull(end), value[i]);
       for (let i = 0; i < value.length; i++)
@@ -181,8 +173,7 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // Do not hash a CRDT's state (the field `is`). Its `mark` field, a hash of the changes applied so far, already
-      // identifies that state.
+      // Skip a CRDT's state (`is`), because `mark`, a hash of its applied changes, already identifies it.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

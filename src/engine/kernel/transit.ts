@@ -12,18 +12,12 @@ export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /**
-   * Tells apart messages that have the same `cause`. A message sent in response to this one computes its own index from
-   * this value.
-   */
+  /** Tells apart messages with the same `cause`. A response to this message derives its own index from this one. */
   readonly index: number;
 }
 
 export interface Resent {
-  /**
-   * `losses` is how many transmissions of this message were lost. `since` is when the first of them was sent, and
-   * `lastLeft` when the latest was.
-   */
+  /** `losses` counts this message's lost transmissions. The first was sent at `since` and the latest at `lastLeft`. */
   readonly losses: number;
   readonly since: Micros;
   readonly lastLeft: Micros;
@@ -78,14 +72,11 @@ export class Transit implements Flight {
   /** Distinguishes messages of one causal chain with the same sender, receiver and class. */
   readonly index: number;
   readonly payload: object;
-  /** Absolute position of the sender's journal record that must be synced before sending. */
+  /** The message is sent only once the sender's journal is synced up to the record at this absolute position. */
   readonly after: number;
   /** Assigned in send order; -1 until the message is sent. */
   id = -1;
-  /**
-   * When the message was sent. If it was lost and is retransmitted, this is the time of the retransmission, which may
-   * still lie in the future.
-   */
+  /** When the message was sent or, if it was lost, when it is retransmitted, which may still be in the future. */
   sentAt: Micros = 0;
   fromSite = -1;
   toSite = -1;
@@ -93,16 +84,13 @@ export class Transit implements Flight {
   accessBefore: Micros = 0;
   accessAfter: Micros = 0;
   course: readonly Leg[] | RouteResolver = EMPTY_ROUTE;
-  /** Arrival time, unless the message is dropped. */
+  /** The time at which the message will arrive if it is not dropped. */
   dueAt: Micros = 0;
-  /** The drop that will happen unless the network changes; null if the message will arrive. */
+  /** How the message will be dropped unless the network changes first; null if it will arrive. */
   doom: DeathRecord | null = null;
   fate: Flight['fate'] = 'flying';
   death: DeathRecord | null = null;
-  /**
-   * The time for which this message's delivery event is currently scheduled. Rescheduling leaves the old events in the
-   * queue, so events at any other time are ignored.
-   */
+  /** The scheduled time of this message's delivery event. Events at other times, left by rescheduling, are ignored. */
   queuedAt: Micros = -1;
   /** Number of queued events that refer to this message. */
   queued = 0;
@@ -113,9 +101,7 @@ export class Transit implements Flight {
   /** True if the sender has crashed since sending, so a loss is not retransmitted. */
   abandoned = false;
 
-  /**
-   * Takes positional arguments, because an options object would increase the memory allocated for each message by 50%.
-   */
+  /** Takes positional arguments, because an options object would allocate 50% more memory per message. */
   constructor(
     service: number,
     from: Endpoint,
@@ -155,10 +141,7 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /**
-   * A number mixed into the random draws for this message's delay and loss. Without it, messages that have the same
-   * cause would all get the same draws.
-   */
+  /** A number mixed into this message's random delay and loss, so that messages with one cause get different draws. */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

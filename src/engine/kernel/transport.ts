@@ -77,10 +77,7 @@ export class Transport implements StreamPort {
     return transit.twin(mixHash(transit.index, DUPLICATE));
   }
 
-  /**
-   * Handles the delivery event of the in-flight message at index `place`. Returns the message if it arrives now, and
-   * null otherwise.
-   */
+  /** Handles the delivery event of the message at index `place`. Returns the message if it arrives now, else null. */
   ring(place: number): Transit | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
@@ -119,8 +116,7 @@ export class Transport implements StreamPort {
     const { places } = this.inFlight;
     const gone = places.flatMap((transit, place) => {
       if (transit?.fate !== 'flying') return [];
-      // A message that the crashed replica has already sent can still arrive. `abandoned` means that it will not be
-      // retransmitted if it is lost.
+      // A message that the crashed replica already sent can still arrive, but is not resent if lost (`abandoned`).
       if (transit.from === slot) transit.abandoned = true;
       const isDue = transit.from === slot && transit.sentAt > now;
       return isDue || (transit.to === slot && transit.waits) ? [place] : [];
@@ -179,10 +175,7 @@ export class Transport implements StreamPort {
     this.followNetwork();
   }
 
-  /**
-   * Updates the messages in flight after a link is cut or healed. A message that the change destroys right now is
-   * dropped. One whose time of arrival or loss has changed is rescheduled.
-   */
+  /** After a cut or heal, drops the in-flight messages that are lost right now, and reschedules any whose time moved. */
   private followNetwork(): void {
     this.inFlight.places.forEach((transit, place) => {
       if (transit?.fate !== 'flying' || transit.endsAt === transit.queuedAt) return;

@@ -1,7 +1,4 @@
-/**
- * Experiments on small systems from the Dynamo paper and the Cassandra manual. The results are exact, not
- * statistical.
- */
+/** Experiments on small systems from the Dynamo paper and the Cassandra manual. Results are exact, not statistical. */
 import { SECOND } from '../model.ts';
 import type {
   Intervention,

@@ -127,7 +127,9 @@ const WAN: Experiment = {
   },
 };
 
-/** Split-vote rate with timeouts of 1-2 s, a constant `latency` in seconds, and 4 of 5 servers up. */
+/**
+ * A published split-vote rate, for election timeouts of 1-2 s, a constant `latency` in seconds, and 4 of 5 servers up.
+ */
 const splitVote = (latency: number, value: number, tolerance: number): Published => ({
   row: `latency-${latency}`,
   subject: { kind: 'split-vote', latency },

@@ -10,7 +10,10 @@ import { quorumSystem } from './quorum-system.ts';
 const PAPER =
   'Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums, 2012';
 
-/** The paper's LNKD-SSD latency for all four messages (write, acknowledgement, read and reply), in microseconds. */
+/**
+ * Latency in µs of all four messages (write, acknowledgement, read, reply) in the LNKD-SSD model of Bailis et al.,
+ * "Probabilistically Bounded Staleness".
+ */
 export const SSD: LatencySpec = {
   kind: 'mixture',
   parts: [

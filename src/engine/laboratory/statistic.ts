@@ -1,7 +1,4 @@
-/**
- * How an experiment's result is computed from its samples. Kind `share` is the fraction of samples in [`from`,
- * `below`).
- */
+/** How an experiment's result is computed from its samples. Kind `share` is the fraction in [`from`, `below`). */
 export type Statistic =
   | { readonly kind: 'mean' }
   | { readonly kind: 'quantile'; readonly share: number }

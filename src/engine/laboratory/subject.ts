@@ -1,7 +1,4 @@
-/**
- * The quantities for which the laboratory compares its results with published figures. Each kind is described by a
- * translated sentence, filled in with its parameters.
- */
+/** The quantities that the laboratory compares with published figures. Each kind has a translated description. */
 import type { ConsistencyLevelName } from '../scenario/types.ts';
 
 interface Quorums {
@@ -16,13 +13,10 @@ export type Subject =
   | ({ readonly kind: 'fresh'; readonly t: number } & Quorums)
   /** Measures the fraction of reads that return one of the `k` newest versions. */
   | ({ readonly kind: 'within'; readonly k: number } & Quorums)
-  /** Time to elect a leader: the mean, or the quantile `share`. */
+  /** The mean time to elect a leader. `leader-time` is the same time at the quantile `share`. */
   | { readonly kind: 'leader-mean' }
   | { readonly kind: 'leader-time'; readonly share: number }
-  /**
-   * The share of Raft elections that end in a split vote. `latency` is the network latency, as a fraction of the width
-   * of the election timeout range.
-   */
+  /** The share of Raft elections with a split vote. `latency` is a fraction of the election timeout range's width. */
   | { readonly kind: 'split-vote'; readonly latency: number }
   | { readonly kind: 'answers'; readonly level: ConsistencyLevelName }
   | { readonly kind: 'past'; readonly version: string; readonly server: string };

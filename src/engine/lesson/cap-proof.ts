@@ -24,7 +24,7 @@ export interface ProofSetup {
 export interface ProofReplies {
   /** True if the first replica processes the payment; false if it refuses. */
   readonly confirms: boolean;
-  /** The balance that the second replica returns; null if it refuses. */
+  /** The balance that the second replica returns to a read; null if that replica refuses the read. */
   readonly tells: number | null;
 }
 
@@ -50,10 +50,7 @@ export function findProofRequests({ interventions }: Run) {
   return null;
 }
 
-/**
- * Extracts from a run what the CAP proof exercise needs. Returns null if the run has no payment followed by a read, or
- * if the stored value is not a plain number.
- */
+/** Extracts the CAP proof exercise's setup. Null unless the run has a payment and then a read, on a plain number. */
 export function proofSetupIn(simulation: Simulation): ProofSetup | null {
   const { run, now: until, scenario } = simulation;
   const asked = findProofRequests(run);

@@ -23,7 +23,9 @@ const canonicalJson = (part: unknown): string =>
       : value,
   );
 
-/** Like `isSameRunPart`, but ignores field order, which a share link may change. */
+/**
+ * Compares two parts of a run by value. Unlike `isSameRunPart`, it ignores field order, which a share link may change.
+ */
 export const isAlike = (a: unknown, b: unknown): boolean =>
   isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
 
@@ -33,10 +35,7 @@ export const permissionFor = (act: LessonIntervention): string =>
 const valuesOf = (settings: readonly Setting[]) =>
   new Map(settings.map(({ path, value }) => [path, value]));
 
-/**
- * Checks that the learner's `run` changes only what the exercise allows. `set` is the run as it was when the exercise
- * began.
- */
+/** Checks that the learner's `run` changes only what the exercise allows. `set` is the exercise's starting run. */
 export function conductIn(
   { may, hands, space = [] }: Exercise,
   set: Run,

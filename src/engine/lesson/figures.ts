@@ -11,10 +11,7 @@ export interface FigureBox {
   readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
   /** Id of the client, host or site that this box of the diagram shows. */
   readonly of: string;
-  /**
-   * What this box of a lesson diagram displays: a stored value, or the outcome of a request. Null if no request was
-   * made or there is no value to show.
-   */
+  /** What this box of a lesson diagram shows: a stored value or a request's outcome. Null if there is neither. */
   readonly value:
     | { readonly data: number; readonly shown: ReturnType<Simulation['show']> }
     | Outcome
@@ -35,10 +32,7 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /**
-   * If `did` is `read` or `wrote`, the value that was read or written. If it is `reached`, the number of replicas that
-   * the quorum needed.
-   */
+  /** The value that was read or written or, if `did` is `reached`, the number of replicas that the quorum needed. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
@@ -186,10 +180,7 @@ function sum(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes }] };
 }
 
-/**
- * Builds the data for a lesson diagram that shows the latest write next to the values held by the replicas on the other
- * side of the partition.
- */
+/** Builds a lesson diagram of the latest write next to the values held on the other side of the partition. */
 function newest(seen: Observed): FigureData {
   const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
   if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
@@ -206,10 +197,7 @@ function newest(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes: [sent, ...boxes] }] };
 }
 
-/**
- * Builds a diagram with one row per run. A row shows the path from the paying client to the client that reads, or to
- * the leader if no client reads.
- */
+/** Builds a diagram with one row per run: the path from the paying client to the reader, or else to the leader. */
 function paths(runs: readonly Observed[]): FigureData {
   const [payer] = runs.flatMap(paymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };

@@ -16,9 +16,6 @@ export const readingsFor = (exercise: Exercise): readonly string[] => [
   ...new Set([...readingsIn(askedBy(exercise)), 'waiting']),
 ];
 
-/**
- * True if all the goal's conditions hold and no request is still pending. Pending requests are allowed if the goal
- * itself tests their number (the `waiting` metric).
- */
+/** True if all the goal's conditions hold and, unless the goal tests the `waiting` metric, no request is pending. */
 export const isReached = (goal: readonly Condition[], readings: LessonReadings): boolean =>
   allMet(goal, readings) && (readings['waiting'] === 0 || readingsIn(goal).includes('waiting'));

@@ -16,7 +16,7 @@ export type LessonPart = 'see' | 'bet' | 'do' | 'say';
 export interface Scene extends RunMoment {
   readonly from: Micros;
   readonly part: LessonPart;
-  /** The lesson's previous run, as it was when this one replaced it; null if there is none. */
+  /** The run that the lesson showed before this one, at the moment when it was replaced. Null if there is none. */
   readonly before: RunMoment | null;
 }
 
@@ -46,7 +46,7 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   for (const [index, step] of lesson.steps.entries()) {
     const last = scenes.at(-1);
     const from = step.starts ?? (step.again || !last ? lesson.starts : last.until);
-    // Add 1 µs, because an intervention must lie after the simulation's current time.
+    // Add 1 µs, because an intervention must be later than the simulation's current time.
     const own = (step.acts ?? []).map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
     acts = [...(step.again ? [] : acts), ...own];
     written = { ...written, ...step.run };

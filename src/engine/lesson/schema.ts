@@ -28,10 +28,7 @@ import { findProofRequests } from './cap-proof.ts';
 import { unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 
-/**
- * The kinds of intervention that an exercise can permit the learner to use. Client requests (`invoke`) are left out,
- * because an exercise permits those by listing client ids.
- */
+/** The intervention kinds that an exercise can permit. Client requests (`invoke`) are permitted by client id instead. */
 const ALLOWABLE_KINDS = interventions.options
   .flatMap(({ entries: { kind } }) => ('literal' in kind ? [kind.literal] : kind.options))
   .filter((kind) => kind !== 'invoke');
@@ -73,8 +70,7 @@ const untimedIntervention = v.pipe(
 );
 
 const run = {
-  // Accept any object as an inline scenario here; it is validated separately. Inside a union, its specific errors would
-  // be hidden behind a generic one.
+  // An inline scenario is validated separately, because a union would hide its specific errors behind a generic one.
   scenario: v.union([word, v.looseObject({})]),
   mode: may(mode),
   settings: may(listSchema(setting, LIMITS.settings)),
@@ -252,10 +248,7 @@ function checkStep(
     : unknown('words', unsaid, '');
 }
 
-/**
- * Validates a lesson's structure without simulating it. The correct answers to its questions need a simulation, so they
- * are left to `walkLesson`.
- */
+/** Validates a lesson's structure only. Its correct answers need a simulation, so they are left to `walkLesson`. */
 export function parseLesson(data: unknown): Parsed<Lesson> {
   const shape = parseShape(lessonSchema, data);
   const lesson = shape.ok ? completed(shape.value) : shape;

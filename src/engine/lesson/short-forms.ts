@@ -32,10 +32,7 @@ function lookedIn({ shown, services, clients }: Scenario): ScenarioFocus {
   return shown ?? { service, key: owner?.key ?? Object.keys(services[service]!.initial)[0] ?? '' };
 }
 
-/**
- * Captures the simulation's state for evaluating a lesson's metrics. The result is valid until the simulation
- * advances.
- */
+/** Captures the simulation's state for evaluating a lesson's metrics. It is valid until the simulation advances. */
 export function observe(simulation: Simulation, { run, shown }: RunMoment): Observed {
   const { service, key } = shown ?? lookedIn(simulation.scenario);
   const history = simulation.history.filter((one) => one.service === service);
@@ -43,10 +40,7 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/**
- * Finds the payment and the read on which the CAP proof exercise is based. Looks in the current run (`seen`) first,
- * then in the lesson's previous run (`left`).
- */
+/** Finds the CAP proof exercise's payment and read in the current run (`seen`), or else in the previous one (`left`). */
 export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
@@ -102,7 +96,7 @@ const SHORT_FORMS = {
 
 const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kind in SHORT_FORMS;
 
-/** Evaluates a lesson metric, in whole milliseconds or whole percent (rounded down) where those are its unit. */
+/** Evaluates a lesson metric. Milliseconds are rounded to the nearest whole number, and percentages are rounded down. */
 function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): number | null {
   const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
   const { unit } = LESSON_READINGS[kind];
@@ -144,10 +138,7 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
   }
 }
 
-/**
- * Evaluates the metrics in `names` on the run `seen`; an unknown name gives null. A name that starts with `before.` is
- * evaluated on the previous run, `left`, instead.
- */
+/** Evaluates the named metrics on the run `seen` (null if unknown). `before.*` names use the previous run, `left`. */
 export function readAll(
   names: readonly string[],
   seen: Observed,

@@ -1,7 +1,4 @@
-/**
- * The lesson format: a run, steps and texts. The correct answer to a prediction question (`Bet`) is not stored;
- * simulating the run decides it.
- */
+/** The lesson format: a run, steps and texts. Correct answers to predictions are not stored, but found by simulation. */
 import type { Micros } from '../model.ts';
 import type { Condition, ReadingValue, ReadingValues } from '../reading/conditions.ts';
 import type { Intervention, ScenarioFocus, Run } from '../scenario/types.ts';
@@ -22,18 +19,12 @@ export interface BetOption {
   readonly if: readonly Condition[];
   /** Text key of the feedback for learners who chose this option, if it is wrong. */
   readonly reply?: string;
-  /**
-   * The key of the text that explains why this option is correct. It is not shown to a learner who chose a wrong option
-   * that has its own feedback (`reply`).
-   */
+  /** Key of the text that says why this option is correct. Not shown after a wrong choice that has its own `reply`. */
   readonly why?: string;
 }
 
 export interface Bet {
-  /**
-   * The translation key of the question that asks the learner for a prediction. If absent, the question is the name of
-   * the first metric that the answer options test.
-   */
+  /** Translation key of the prediction question. Defaults to the name of the first metric that the options test. */
   readonly ask?: string;
   readonly options: readonly BetOption[];
 }
@@ -60,17 +51,11 @@ export interface Exercise {
   /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
   readonly offers?: readonly LessonIntervention[];
   readonly space?: readonly Dimension[];
-  /**
-   * True for the exercise on the proof of CAP, in which the learner chooses what each of two partitioned replicas
-   * replies (see cap-proof.ts).
-   */
+  /** True for the CAP proof exercise, where the learner picks the replies of two partitioned replicas (cap-proof.ts). */
   readonly answers?: true;
 }
 
-/**
- * The simulation run that a lesson uses. Its `interventions` are setup: they are applied before the lesson's first
- * step.
- */
+/** The run that a lesson uses. Its `interventions` are setup, applied before the lesson's first step. */
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
@@ -82,17 +67,14 @@ export interface LessonFigure {
   readonly kind: FigureKind;
   /** Text key of the diagram's title. */
   readonly say: string;
-  /**
-   * If the diagram compares the previous run with the current one, the keys under which the lesson's text gives the
-   * names of these two runs.
-   */
+  /** If the diagram compares the previous run with the current one, the text keys of the two runs' names. */
   readonly runs?: readonly string[];
 }
 
 export interface LessonStep {
   /** Text key of the caption. If absent, one is generated from the lesson step's interventions. */
   readonly say?: string;
-  /** Shows the caption in the largest type that fits. */
+  /** If set, the step's caption is shown in the largest font size that fits. */
   readonly large?: true;
   /** Restarts the run from time zero with the same seed. */
   readonly again?: true;
@@ -101,10 +83,7 @@ export interface LessonStep {
    * replayed under it, unless the step sets `again` to restart the run without them.
    */
   readonly run?: Partial<LessonRun>;
-  /**
-   * The simulated time at which this lesson step starts. It defaults to the end of the previous step, or to the start
-   * of the lesson if `again` restarts the run.
-   */
+  /** This step's simulated start time. Default: the previous step's end, or the lesson's start if `again` is set. */
   readonly starts?: Micros;
   /** The service and key to display and measure from this lesson step on. */
   readonly shown?: ScenarioFocus;

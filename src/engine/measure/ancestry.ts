@@ -13,15 +13,15 @@ import type { ClientId, Key, VersionId } from '../model.ts';
  */
 interface VersionNode {
   readonly parents: readonly VersionId[];
-  /** Order of first appearance on a replica (parents before children); -1 if it has not appeared. */
+  /**
+   * This version's position in the order in which versions first reached any replica (parents before children); -1 if
+   * it has reached none.
+   */
   readonly birth: number;
   met: number;
 }
 
-/**
- * Once a client has seen this many versions of a key, adding a version to its list also removes that version's
- * ancestors, which are redundant.
- */
+/** Once a client's list of seen versions of a key is this long, adding a version drops its now redundant ancestors. */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 
@@ -37,10 +37,7 @@ export class Ancestry {
     this.born(INITIAL);
   }
 
-  /**
-   * Call when a client starts a write. Records the new version as a descendant of every version of the key that the
-   * client has seen.
-   */
+  /** Call when a client starts a write. Makes `version` descend from all versions of the key that the client saw. */
   begin(version: VersionId, client: ClientId, key: Key): void {
     const known = this.contexts.get(key)?.[client];
     if (known) this.set(version, known, this.birthOf(version));
@@ -94,7 +91,6 @@ export class Ancestry {
 
   isAncestor(ancestor: VersionId, version: VersionId): boolean {
     if (ancestor === version || ancestor === INITIAL) return true;
-    // Fast path: `ancestor` is usually a direct parent.
     if (this.parentsOf(version).includes(ancestor)) return true;
     return this.search(version, this.birthOf(ancestor), (each) => each === ancestor);
   }

@@ -46,10 +46,7 @@ export class AvailabilityMeter {
     this.holding[client]! |= MARK.total | (majority ? MARK.majority : 0);
   }
 
-  /**
-   * Counts a finished operation. Returns `MARK` flag bits that say which definitions of availability (total, sticky,
-   * majority) include it.
-   */
+  /** Counts a finished operation. Returns `MARK` bits for the availabilities (total, sticky, majority) that count it. */
   finished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.open--;

@@ -5,10 +5,7 @@ type Replica = Pick<ReplicaView, 'protocol' | 'state' | 'journal'>;
 
 export const branchOf = (replica: Replica): number => replica.protocol.branches?.rank(replica) ?? 0;
 
-/**
- * If a service's log has forked (split brain), returns only the replicas on the fork that will survive, which is the
- * one with the highest rank. Otherwise returns all of them.
- */
+/** If a service's log has forked (split brain), keeps only the replicas on the surviving, highest-ranked fork. */
 export function onSurvivingBranch<R extends Replica>(replicas: readonly R[]): readonly R[] {
   const ranks = replicas.map(branchOf);
   const highest = Math.max(0, ...ranks);

@@ -47,10 +47,7 @@ export class CallPaths implements Observer {
   }
 }
 
-/**
- * Returns the record of a service call after one more event. `answer` is undefined for a retry, 'silent' for a timeout,
- * and otherwise the reply.
- */
+/** Updates a service call's record. `answer` is undefined for a retry, 'silent' for a timeout, or else the reply. */
 function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) return { ...hop, attempts: hop.attempts + 1 };
   if (answer === 'silent') return { ...hop, silentAt: hop.silentAt ?? now };

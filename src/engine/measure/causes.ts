@@ -44,10 +44,7 @@ const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['fate'][]])[
   ['overload', 'overload'],
 ];
 
-/**
- * A missed write may have lost to a conflicting write, which may have lost to another, and so on. The search for a
- * cause follows such a chain for at most this many steps.
- */
+/** Maximum steps that the search for a cause follows in a chain of writes that each lost to a conflicting write. */
 const DEPTH = 8;
 
 interface Candidate {
@@ -72,7 +69,7 @@ export class Causes {
   /** When each version first appeared on a replica, which is always its coordinator. */
   private appearances = new ByOperation<Micros>();
   private outages: Outage[][];
-  /** By write: the replicas that got no hint because they had been down too long. */
+  /** For each write, the replicas that got no hint because they had been down too long. */
   private notHintedFor = new ByOperation<readonly Slot[]>();
   readonly eras: CutIntervals;
   private readonly faultIntervals: FaultIntervals;
@@ -192,8 +189,7 @@ export class Causes {
     }
     const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
-    // The service uses Raft, which allows no violation even during a partition. So the cause is a bug, unless a read
-    // was served locally, in which case it is replication lag.
+    // Raft allows no violation, so the cause is a bug, or replication lag if a read was served locally.
     if (!this.weak.has(reader.service)) return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
     return this.missing({ reader, write, history, carriage: propagation, orderOf, depth: 0 });
@@ -280,8 +276,8 @@ export class Causes {
   }
 
   /**
-   * Finds why a read missed a write that its replica had received but discarded for version `by`. If `by` is older,
-   * clock skew is the cause. Otherwise one write missed the other, and the cause of that is returned.
+   * Finds why a read missed a write that its replica received but discarded in favour of version `by`. If `by` was
+   * written earlier, the cause is clock skew. Otherwise it is whatever made one write miss the other.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
@@ -322,11 +318,10 @@ export class Causes {
     const { reader, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.keeps) return this.outOfReach(miss, slot);
-    // From here on, the read was served by the very replica that coordinated the missed write. If that replica crashed
-    // between the two, the crash is the cause.
+    // Here the replica that served the read also coordinated the missed write. If it crashed in between, blame that.
     if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
     const at = this.appearances.get(write.id) ?? 0;
-    // The read began before the write was applied.
+    // If the read began before the write was applied, the cause is lag.
     if (at > reader.invokedAt) return { kind: 'lag', lag: at - reader.invokedAt };
     return this.beaten(miss, slot, reader.seen?.id ?? null);
   }
@@ -339,7 +334,7 @@ export class Causes {
     const unseen = this.origins.get(write.id) ? Infinity : origin.at;
     const madeAt = this.appearances.get(write.id) ?? unseen;
     const leftAt = Math.min(madeAt, ...carried.map(({ sentAt }) => sentAt));
-    // A plain race: the write had not been sent anywhere before the reply.
+    // An ordinary race: the write had not been sent anywhere yet when the read was answered.
     if (leftAt > answeredAt) return { kind: 'lag' };
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.keeps ? [origin.slot] : []), ...carriers];
@@ -358,8 +353,7 @@ export class Causes {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
         const interval = this.eras.apart(other, slot, from, to);
-        // If the write was never sent to the replica in `slot`, the cause also names `other`, a replica that had the
-        // write but could not reach it.
+        // If the write was never sent to `slot`, also name `other`, a replica that had it but could not reach `slot`.
         const holder = wasSent ? {} : this.holder(other);
         if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);
@@ -387,10 +381,7 @@ export class Causes {
     return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /**
-   * Finds a fault between the times `from` and `to` that either held back messages between replica `slot` and the
-   * `others`, or paused one of these replicas.
-   */
+  /** Finds a fault between `from` and `to` that held messages between replica `slot` and `others`, or paused one. */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

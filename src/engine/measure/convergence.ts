@@ -14,10 +14,7 @@ import type { LiveRunState, World } from './world.ts';
 type Stamp = readonly [number, number];
 /** The state that replicas must reach to converge: Raft's highest log index, or each key's newest timestamp. */
 type Target = {
-  /**
-   * A log can fork into branches after a forced takeover (split brain). This is the rank of the branch that `index`
-   * refers to.
-   */
+  /** The rank of the log branch that `index` refers to. A log can fork into branches after a forced takeover. */
   readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
@@ -38,10 +35,7 @@ function older(a: Stamp, b: Stamp): boolean {
 export class Convergence {
   private readonly world: World;
   private targets: readonly Target[] = [];
-  /**
-   * Replicas that have not converged, with the number of keys or log entries each lacks; null until measuring
-   * begins.
-   */
+  /** Each unconverged replica, with the number of keys or log entries that it lacks. Null until measuring begins. */
   private lagging: Map<Slot, number> | null = null;
   /** When a lagging replica last made progress, or a message needed for convergence was dropped. */
   private lastActivityAt: Micros = 0;
@@ -121,10 +115,7 @@ export class Convergence {
     return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
   }
 
-  /**
-   * Called before the events at time `now` are processed. Convergence is normally measured from a heal. If there has
-   * been none, this starts measuring it 10 s before the end of the run.
-   */
+  /** Called before the events at `now`. If nothing has healed, starts measuring convergence 10 s before the run ends. */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
     if (!this.healed && this.lagging === null && now > start && start >= 0) {

@@ -27,10 +27,7 @@ export class CrashedState {
     this.heldAtCrash[slot] = had;
   }
 
-  /**
-   * Called when a replica restarts with the versions in `has`. Each version that it held before the crash, but did not
-   * recover, is recorded as lost by that replica.
-   */
+  /** Called when a replica restarts with the versions in `has`. Records the others that it held before as lost by it. */
   restarted(slot: Slot, has: Held, ancestry: Ancestry): void {
     const had = this.heldAtCrash[slot] ?? NOTHING;
     this.heldAtCrash[slot] = NOTHING;

@@ -15,12 +15,9 @@ export interface CrdtMismatch {
 }
 
 export interface CrdtMeasures {
-  /** The first case of two replicas with the same updates and different values. */
+  /** The first case in which two replicas had received the same updates but held different values. */
   readonly unlike: CrdtMismatch | null;
-  /**
-   * The number of times that the values of two replicas with the same set of updates were compared, to check that they
-   * are equal.
-   */
+  /** How many times two replicas with the same set of updates were checked for having equal values. */
   readonly compared: number;
   /** Total overselling: the sum, over all stock counters, of how far each fell below zero at worst. */
   readonly belowZero: number;

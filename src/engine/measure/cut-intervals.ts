@@ -5,9 +5,7 @@ import type { World } from './world.ts';
 /** A period with a fixed set of cut links. It ends when the next one begins. */
 interface CutInterval {
   readonly since: Micros;
-  /**
-   * For each site, the id of its connected component. Sites with the same id can reach each other during this interval.
-   */
+  /** For each site, the id of its connected component. Sites with equal ids can reach each other in this interval. */
   readonly labels: readonly number[];
   readonly cut: readonly number[];
 }

@@ -37,10 +37,7 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
   return { replicas: behind.size, keys: count, differing };
 }
 
-/**
- * Returns a number that identifies a value. A CRDT's `id` names only its latest change, so for a CRDT this is `mark`,
- * the hash of all its changes.
- */
+/** Returns a number that identifies a value. A CRDT's `id` names only its last change, so `mark` hashes all of them. */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 
 /** Fast path for the usual case: checks agreement without listing each replica's versions. */
@@ -55,10 +52,7 @@ function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   return true;
 }
 
-/**
- * The versions held by one running replica. They are read once and then reused for every key on which the replicas
- * differ.
- */
+/** The versions held by one running replica, read once and reused for every key on which the replicas differ. */
 interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;

@@ -2,14 +2,11 @@ import type { Micros } from '../model.ts';
 
 export interface FaultInterval {
   readonly what: 'block' | 'hold' | 'pause';
-  /**
-   * For a `block` or `hold` fault, the indices of the sending (`from`) and receiving (`to`) hosts. For a `pause`,
-   * `from` is the paused host and `to` is -1.
-   */
+  /** For `block` or `hold`, the sending and receiving host indices. For `pause`, `from` is the host and `to` is -1. */
   readonly from: number;
   readonly to: number;
   readonly since: Micros;
-  /** Infinity while the fault lasts. */
+  /** When the fault ended, or Infinity while it lasts. */
   readonly until: Micros;
 }
 
@@ -20,10 +17,7 @@ export class FaultIntervals {
     this.list = list;
   }
 
-  /**
-   * Records the start of a fault, unless the same fault is already in progress. That happens when a host is paused,
-   * because each replica on the host reports the pause.
-   */
+  /** Records the start of a fault, unless it is already open: every replica on a paused host reports the same pause. */
   began(what: FaultInterval['what'], from: number, to: number, since: Micros): void {
     if (this.list.some((each) => isOpen(each, what, from, to))) return;
     this.list = [...this.list, { what, from, to, since, until: Infinity }];

@@ -129,10 +129,7 @@ const countOf = (closed: readonly OperationRecord[]): Availability => ({
   closed: closed.length,
 });
 
-/**
- * True if the operation returned a value that could be stale. That is a successful read, or a declined payment, whose
- * reply also reports the balance.
- */
+/** True if the operation returned a possibly stale value: a successful read, or the balance in a declined payment. */
 const hasReadResult = ({ op, outcome, seen }: OperationRecord): boolean =>
   seen !== undefined && (outcome === 'declined' || (outcome === 'ok' && op.f === 'read'));
 

@@ -22,10 +22,7 @@ interface Tally {
   hasLog: boolean;
   hadLog: boolean;
   elections: number;
-  /**
-   * The winner of the latest election. `heardAt` is when another replica last heard from it, or when the last
-   * leaderless gap ended if that is later.
-   */
+  /** The latest election's winner. `heardAt` is when a peer last heard from it or, if later, a leaderless gap ended. */
   leader: Slot | null;
   heardAt: Micros;
   /** Start of the current leaderless gap; null if there is a leader or none is needed. */
@@ -86,8 +83,7 @@ export class LeadershipMeter implements Observer {
     if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // The period without a leader has already begun if a fault was seen. Otherwise, count it from the time at which the
-    // old leader was last heard from.
+    // If no fault has already started the leaderless period, count it from when the old leader was last heard from.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;

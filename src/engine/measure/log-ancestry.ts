@@ -21,8 +21,7 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // This write built on the value of the write `seen`, so process `seen` first. Concurrent writes overlap, so
-      // `seen` may appear later in the history and not be processed yet.
+      // Process `seen`, the write that this one built on, first: as writes overlap, it may come later in the history.
       learn(seen);
       ancestry.descends(id, seen.id);
     }

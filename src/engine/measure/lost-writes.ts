@@ -34,7 +34,7 @@ export class LostWrites {
   private slots: ReadonlyMap<string, readonly Slot[]>;
   private switches: ReadonlyMap<string, Switched> = new Map();
   private ancestry = new Ancestry();
-  /** By replica index: the replica's latest known version of each key. */
+  /** For each replica, by index, the latest version of each key that it is known to hold. */
   private held: Map<Key, VersionId>[];
   /** By replica index: true if the replica was running Raft when it handled its last input. */
   private wasLogged: boolean[] = [];
@@ -78,10 +78,7 @@ export class LostWrites {
     return copy;
   }
 
-  /**
-   * Called when an operation is invoked. For a blind write (one that does not read first), records that it descends
-   * from every version of the key that its client has seen.
-   */
+  /** When a blind write is invoked, records that it descends from every version of the key that its client has seen. */
   began(record: OperationRecord): void {
     if (record.op.f !== 'write' || this.slotsOf(record).length === 0) return;
     this.ancestry.begin(record.id, record.client, record.op.key);
@@ -92,8 +89,7 @@ export class LostWrites {
    * deliberately overwrites the versions now held by the replicas in `there`.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // If this write's version is already on some replica, the request is a retry through another coordinator. The retry
-    // may overwrite further versions.
+    // If a replica already has this version, this is a retry via another coordinator and may overwrite more versions.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -102,10 +98,7 @@ export class LostWrites {
     if (isAgain) this.recheckKey(op.key);
   }
 
-  /**
-   * Called when an operation ends. Records which versions its client has now seen. If it was an acknowledged write,
-   * also checks whether that write is already lost.
-   */
+  /** Records which versions the operation's client has now seen, and whether an acknowledged write is already lost. */
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
@@ -120,7 +113,7 @@ export class LostWrites {
     }
   }
 
-  /** True if the key is a CRDT, or the write went through Raft after the last mode switch. */
+  /** True if the key is a CRDT, or if the last mode switch was to Raft and the write began after it. */
   private cannotBeLost({ service, invokedAt, op }: OperationRecord): boolean {
     if (this.world.merges?.(service, op.key)) return true;
     const last = this.switches.get(service);
@@ -165,10 +158,7 @@ export class LostWrites {
     for (const key of this.suspects.keys()) this.recheckKey(key);
   }
 
-  /**
-   * Schedules a new check of whether these versions are lost. Called when a message that carries them arrives or is
-   * dropped, or when a hint that holds them is deleted.
-   */
+  /** Schedules a recheck of whether these versions are lost, once a message or hint that carried them is gone. */
   ended(versions: readonly VersionId[], history: History): void {
     if (this.suspects.size === 0) return;
     for (let i = 0; i < versions.length; i++) {
@@ -178,10 +168,7 @@ export class LostWrites {
     }
   }
 
-  /**
-   * Called after a replica has handled an input. Checks the keys in `changed`, or all keys if it is null, and returns
-   * the newly created versions that it finds.
-   */
+  /** Call after a replica handles an input. Checks the keys in `changed` (all if null) and returns new versions. */
   stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
     const view = watched.replicas[slot];
     if (!view?.state) return NONE;
@@ -243,10 +230,7 @@ export class LostWrites {
     if (born.seen) this.ancestry.descends(version, born.seen.id);
   }
 
-  /**
-   * Rechecks the acknowledged writes that are suspected of being lost (`toRecheck`), and decides which really are. Call
-   * it after any event that could change that answer.
-   */
+  /** Decides which suspect writes (`toRecheck`) are really lost. Call it after any event that could change the answer. */
   settle(now: Micros, watched: LiveRunState, propagation: Propagation, causes: Causes): void {
     if (this.toRecheck.size > 0) this.decide(now, watched, propagation, causes);
   }
@@ -268,8 +252,7 @@ export class LostWrites {
       const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
-      // A write that a crashed replica still holds is not lost yet. After that replica restarts, a later update may be
-      // based on the write.
+      // A write held by a crashed replica is not lost yet: after a restart, a later update may be based on it.
       if (this.isOnCrashedReplica(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
@@ -279,17 +262,13 @@ export class LostWrites {
     }
   }
 
-  /**
-   * Called when `version` is overwritten on a replica. Marks it and the versions that it derives from as possibly lost,
-   * except those that survive on another replica.
-   */
+  /** Marks the overwritten `version` and its ancestors as possibly lost, except those that survive on another replica. */
   private suspectFrom(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // Do not go past a write that is already known to be lost, because its ancestors were marked as possibly lost at
-      // the same time as it was.
+      // Stop at a write that is already known to be lost: its ancestors were marked as suspects along with it.
       if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
       seen.add(v);
       if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
@@ -380,8 +359,7 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Choose the version to report as having overwritten the lost write: the first in `replaced` or, if that list is
-    // empty, the newest version that any replica holds.
+    // Report the lost write as overwritten by the first version in `replaced`, or else by the newest on any replica.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -408,12 +386,10 @@ export class LostWrites {
       );
       if (crashed) return 'crash';
     }
-    // `older` is true if the write that won under last-write-wins had finished before the lost write began. An older
-    // write can only have won because of clock skew.
+    // `older` is true if the winning write finished before the lost one began. Only clock skew lets such a write win.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // `madeOf` lists the replicas that answered the winning write. If one of them had lost this write in a crash, the
-    // crash is the cause of the loss.
+    // Blame a crash if one of the replicas that answered the winning write had lost this write in a crash.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
     // `stamps` has no entry for a write that no replica ever stored. Such a write also lost by timestamp: its

@@ -4,7 +4,7 @@ const CHUNK = 1 << CHUNK_BITS;
 export class OperationMarks {
   private length = 0;
   private chunks: Uint8Array[] = [];
-  /** By chunk: true if no clone shares it, so it can be written in place. */
+  /** For each chunk, true if no clone shares it, so that it can be written in place. */
   private owns: boolean[] = [];
 
   /** A snapshot of each operation's flag bits (`MARK`), indexed by position in the history. */

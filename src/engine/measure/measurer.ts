@@ -1,7 +1,4 @@
-/**
- * Collects all measures of a run by observing the kernel and the history. Unlike checker/, it may read replica
- * state.
- */
+/** Collects a run's measures by observing the kernel and the history. Unlike checker/, it may read replica state. */
 import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import { SessionChecker } from '../checker/sessions.ts';
 import { StalenessMeter } from '../checker/staleness.ts';
@@ -43,10 +40,7 @@ import type { LiveRunState, World } from './world.ts';
 
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
-/**
- * The cause reported for any violation in a run that uses only Raft. Correct Raft has no violations, even during a
- * partition, so the cause must be a bug.
- */
+/** The cause of any violation in a Raft-only run, since correct Raft has none, even during a partition. */
 const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
@@ -60,10 +54,7 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /**
-   * The `missed` tracker of stale reads and lost writes, or null while no service is in a mode that can have them.
-   * Until then, events are not passed to it, which saves time.
-   */
+  /** The `missed` tracker, or null (to save time) while no service is in a mode with stale reads or lost writes. */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
@@ -125,7 +116,7 @@ export class Measurer implements Observer {
     return copy;
   }
 
-  /** Returns a read's staleness; undefined if it was fresh or not a successful read. */
+  /** Returns a read's staleness, or undefined if the read was fresh or the operation was not a successful read. */
   staleness(read: OperationId): Staleness | undefined {
     return this.staleReads.get(read);
   }
@@ -134,7 +125,7 @@ export class Measurer implements Observer {
     return this.sessions.finish().status(client);
   }
 
-  /** Time of the next sample, which includes the events at that instant. */
+  /** The time of the next sample. A sample includes the events at its own instant. */
   get sampleAt(): Micros {
     return this.sampler.nextAt;
   }
@@ -345,8 +336,7 @@ export class Measurer implements Observer {
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // `sinceSwitch` is a violation found in the operations since the last protocol switch. Ignore it if the whole run
-    // is linearizable, because that part must then be linearizable too.
+    // If the whole run is linearizable, so is the part since the last protocol switch, so ignore `sinceSwitch`.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
     // One checker covers the whole run (`inAll`), and another only the time since the last protocol switch
     // (`underRule`). Take a violation from either, because each can find some that the other misses.
@@ -388,10 +378,7 @@ export class Measurer implements Observer {
     return this.missed?.orderOf(a, b);
   }
 
-  /**
-   * If the replicas have just converged after a partition healed, starts a new `epoch`: a period that has its own
-   * linearizability verdict and violation count.
-   */
+  /** If the replicas just converged after a heal, starts a new `epoch`, which has its own linearizability verdict. */
   private turnEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;

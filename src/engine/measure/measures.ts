@@ -20,22 +20,13 @@ export interface ViolationCause {
   readonly kind: CauseKind;
   /** For the cause `cut`, if a message (`flight`) was dropped: index of the link on which it was dropped. */
   readonly fibre?: number;
-  /**
-   * The indices of the links that were cut at the time of the violation. Set if the cause is `cut` but no particular
-   * message was dropped.
-   */
+  /** The indices of the links that were cut at the time. Set if the cause is `cut` but no specific message was lost. */
   readonly cut?: readonly number[];
-  /**
-   * Set when the cause is `cut` and no message was sent. It is a replica that had the missed version but was cut off
-   * from the replica that served the read.
-   */
+  /** For a `cut` with no message sent: a replica that had the missed version but could not reach the serving replica. */
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
-  /**
-   * Set if the cause is `cut` and the fault was a block on traffic between two hosts, not a cut link. Holds the indices
-   * of the sending and the receiving host.
-   */
+  /** The sender's and receiver's host indices, if the cause is `cut` but came from blocked traffic, not a cut link. */
   readonly pair?: HostPair;
   /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
   readonly waited?: 'held' | 'paused';
@@ -44,14 +35,14 @@ export interface ViolationCause {
   /** Id of the message that was dropped or late, if any. `sender` is the replica that sent it. */
   readonly flight?: number;
   readonly sender?: ReplicaId;
-  /** The missed version. `reader` is the operation that missed it, and `replica` served that operation. */
+  /**
+   * The version that an operation should have seen but missed. `reader` is that operation, and `replica` is the replica
+   * that served it.
+   */
   readonly missed?: VersionId;
   readonly reader?: OperationId;
   readonly replica?: ReplicaId;
-  /**
-   * The time to show when explaining the violation: when the missed message was dropped or, if none was dropped, when
-   * the reply was sent.
-   */
+  /** The time to show in the explanation: when the missed message was dropped, or else when the reply was sent. */
   readonly at?: Micros;
 }
 export interface FoundViolation extends Violation {
@@ -93,10 +84,7 @@ export interface SecondSummary {
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
-  /**
-   * Counts of this second's requests, with one entry for each `side` of the partition in each `period`. A period is a
-   * span of time in which the partition does not change.
-   */
+  /** This second's request counts for each partition `side` in each `period` (a span with an unchanging partition). */
   readonly requests: readonly (Availability & { readonly period: number; readonly side: number })[];
 }
 
@@ -113,10 +101,7 @@ export interface MeterSample {
   readonly sent: number;
   readonly serving: number;
   readonly lost: number;
-  /**
-   * `behind` is the number of running replicas with outdated data, and `keys` the number of keys on which replicas
-   * disagree. Both come from the replicas' actual state.
-   */
+  /** How many running replicas hold outdated data (`behind`), and on how many `keys` the replicas actually disagree. */
   readonly behind: number;
   readonly keys: number;
   /** Number of live replicas that lack the newest version, by service. Set only if there are several services. */
@@ -141,9 +126,9 @@ export interface LatencySummary {
 export interface TrafficCounts {
   /** All messages sent, including those between clients and replicas. */
   readonly sent: number;
-  /** Messages sent for client operations, which excludes heartbeats, votes and background repair. */
+  /** The number of messages sent for client operations. Excludes heartbeats, votes and background repair. */
   readonly serving: number;
-  /** Operations that ended as `ok` or `declined`. */
+  /** The number of operations that ended as `ok` or `declined`. */
   readonly answered: number;
 }
 
@@ -157,7 +142,7 @@ export interface StaleSummary {
   readonly reads: number;
   readonly worstK: number;
   readonly worstT: Micros;
-  /** The latest 50 stale reads at most, newest last. */
+  /** Up to 50 of the latest stale reads, newest last. */
   readonly latest: readonly StaleRead[];
 }
 
@@ -165,7 +150,7 @@ export interface StaleSummary {
 export interface ReplicaDivergence {
   /** Number of live replicas that lack the newest version of a key they are responsible for. */
   readonly replicas: number;
-  /** Number of keys on which live responsible replicas differ. */
+  /** The number of keys whose live replicas disagree. */
   readonly keys: number;
   /** The first 16 divergent keys, each with the replicas that are behind. */
   readonly differing: readonly {
@@ -203,15 +188,9 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
   readonly verdict: Verdict;
   readonly violations: readonly FoundViolation[];
-  /**
-   * The linearizability verdict for only those operations that began after the last switch of protocol. If there was no
-   * switch, it covers all operations.
-   */
+  /** The linearizability verdict for operations begun since the last protocol switch, or for all if there was none. */
   readonly underRule: Verdict;
-  /**
-   * The linearizability result for the current epoch. A new epoch begins at the start of the run, at each mode switch,
-   * and when the replicas converge after a partition heals.
-   */
+  /** The linearizability result since the run began, the mode last switched or the replicas converged after a heal. */
   readonly epoch: {
     readonly since: Micros;
     readonly switched: boolean;

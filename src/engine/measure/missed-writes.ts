@@ -66,10 +66,7 @@ export class MissedWrites {
     return copy;
   }
 
-  /**
-   * True once any service may have replicas that miss a write. Until then, the caller need not report operations and
-   * messages to this class.
-   */
+  /** True once any service's replicas may miss a write. Until then, this class needs no operations or messages. */
   get isConcerned(): boolean {
     return this.world.services.some((_, service) => this.mayMiss(service));
   }
@@ -157,8 +154,7 @@ export class MissedWrites {
     if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
-    // Under Raft, which version a write replaces is decided later, by its position in the log. So there is nothing to
-    // tell the lost-write tracker yet.
+    // Under Raft, log order later decides which version a write replaces, so the lost-write tracker is not told yet.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
     // Find the replicas whose versions this write will overwrite. That is the coordinator, if it stores the key
@@ -227,10 +223,7 @@ export class MissedWrites {
     this.undone = [...this.undone, ...gone];
   }
 
-  /**
-   * Called on a consistency mode switch. The switch decides the fate of every acknowledged write: it is carried over,
-   * has been superseded by a later write, or is lost.
-   */
+  /** Called on a mode switch, which settles each acknowledged write as carried over, superseded or lost. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedOver = new Map([...this.switchedOver, [service, now]]);
     this.causes.switched(service);
@@ -275,8 +268,7 @@ export class MissedWrites {
       const version = flight.carries[i]!;
       const key = history.operation(version)?.op.key;
       if (key === undefined) continue;
-      // A replica that is not responsible for the key is a sloppy-quorum fallback. It always stores the version as a
-      // hint, so treat it as now holding that version.
+      // A replica not responsible for the key is a sloppy-quorum fallback, which always stores the version as a hint.
       const held = protocol.responsible(state, key) ? protocol.held(state, key).id : version;
       this.propagation.arrived(flight, version, now, held);
     }

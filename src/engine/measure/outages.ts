@@ -9,10 +9,7 @@ export interface Outage {
   readonly unanswered: readonly OperationRecord[];
 }
 
-/**
- * A successful request ends an outage only if at least half of the requests in the period that starts with it also
- * succeed. This is the length of that period.
- */
+/** A success ends an outage only if at least half of the requests succeed in a window this long that starts with it. */
 const RECOVERY_WINDOW: Micros = SECOND;
 
 type IsFailed = (request: OperationRecord) => boolean;
@@ -27,8 +24,7 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // A sliding window runs from the current request up to index `ahead`. `lead` is the number of successes in the window
-  // minus the number of failures.
+  // `lead` is successes minus failures in a sliding window from the current request up to index `ahead`.
   let [ahead, lead] = [0, 0];
   const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {

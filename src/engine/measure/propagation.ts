@@ -1,13 +1,13 @@
-/**
- * Records the messages that carried each version and the outcome of each, as evidence for the cause of a
- * violation. Records are copy-on-write between clones.
- */
+/** Records the fate of each message that carried a version, to explain violations. Clones share records copy-on-write. */
 import { ByOperation } from '../history/by-operation.ts';
 import type { LossReason, Flight, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
-/** `arrived`: processed at the destination. `beaten`: processed, but the replica kept another version. */
+/**
+ * What became of a message. `arrived`: it was processed. `beaten`: it was processed, but the replica kept another
+ * version.
+ */
 export type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
 
 /** A message's wait at its destination, caused by a `hold` fault or a paused host. */
@@ -43,10 +43,7 @@ interface Carried {
  * Per message: sender, receiver and flags in one integer, the arrival time, then optional fields.
  */
 type Packed = readonly number[];
-/**
- * Flag bit: this packed message record stores its own id and send time. Without the flag, its id is the previous
- * record's id + 1 and its send time is the previous record's.
- */
+/** Flag: this packed record has its own id and send time. Otherwise it has the previous record's time and its id + 1. */
 const HAS_ID_AND_TIME = 1;
 /**
  * Flag bit in a packed message record. If it is set, the receiver kept a different version instead of the one
@@ -100,10 +97,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/**
- * The most messages recorded for one version and one destination replica. If there are more, the first two and the
- * latest are kept.
- */
+/** The limit on messages recorded per version and destination. Beyond it, the first two and the latest are kept. */
 const REPEATS = 3;
 
 export class Propagation {
@@ -143,10 +137,7 @@ export class Propagation {
     if (carriers.every(isPlain)) this.carriers.set(version, pack(carriers));
   }
 
-  /**
-   * Records that a message has reached its destination but is held there undelivered. If it was already waiting, the
-   * original start time is kept.
-   */
+  /** Records that a message has arrived but is held undelivered. If it was already waiting, its start time is kept. */
   waiting(flight: Flight, why: Wait['why'], now: Micros): void {
     for (const version of flight.carries) {
       const carrier = this.carrier(version, flight);
@@ -214,10 +205,7 @@ function carrierOf({
   };
 }
 
-/**
- * At most `REPEATS` messages are recorded per destination. If replica `to` already has that many, removes the latest of
- * them to make room for a new one.
- */
+/** If replica `to` already has `REPEATS` messages recorded, removes the latest of them to make room for a new one. */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {

@@ -8,10 +8,7 @@ export class ReplicaReachability {
   private readonly world: World;
   readonly cut: Set<number>;
   labels: readonly number[];
-  /**
-   * The directed host pairs whose messages are being dropped (`block`) or held back (`hold`). Each entry names the
-   * fault and the two host indices, e.g. "block 0/2".
-   */
+  /** Directed host pairs whose messages are dropped or held back, e.g. "block 0/2" or "hold 0/2" (host indices). */
   private readonly parted: Set<string>;
   /** Cache of the replicas that each replica can reach. Cleared on every fault. */
   private known: (readonly ReplicaView[] | undefined)[] = [];

@@ -8,10 +8,7 @@ import { branchOf } from './branches.ts';
 export interface ReplicationLag {
   /** Committed entries that the follower has not applied. */
   readonly entries: number;
-  /**
-   * The lag as a duration: how long ago a client got the acknowledgement for the oldest write that this follower has
-   * not yet applied.
-   */
+  /** How long ago a client got the acknowledgement of the oldest write that this follower has not yet applied. */
   readonly time: Micros;
 }
 

@@ -13,10 +13,7 @@ import type { LiveRunState, World } from './world.ts';
 
 type Service = World['services'][number];
 
-/**
- * Keeps one `LostWrite` object per lost write. Because the object stays the same, the worker can tell that it has
- * already sent it to the main thread.
- */
+/** Keeps one `LostWrite` object per lost write, so the worker can tell that it already sent it to the main thread. */
 const described = new WeakMap<OperationRecord, LostWrite>();
 
 function describe(write: OperationRecord): LostWrite {

@@ -20,10 +20,7 @@ interface OpenSecond {
   readonly requests: (Count & { readonly period: number; readonly side: number })[];
 }
 
-/**
- * The current period, during which the same sites can reach each other. Each side of a partition is identified by the
- * lowest site index on it.
- */
+/** The current period of unchanged connectivity. Each side of a partition is identified by its lowest site index. */
 interface OpenPeriod {
   readonly since: Micros;
   readonly cut: readonly number[];

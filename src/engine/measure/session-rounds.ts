@@ -7,20 +7,14 @@ import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { completionEvent } from '../history/recorder.ts';
 import type { Stamps } from './stamps.ts';
 
-/**
- * Session guarantees are checked in batches of at most this many events (replies and write invocations). A batch takes
- * a few milliseconds to check.
- */
+/** The most events (replies and write invocations) in one batch of session guarantee checks, which takes a few ms. */
 const ROUND = 4096;
 
 export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
   private readonly broken: (record: OperationRecord) => void;
-  /**
-   * The operations waiting to be checked in the next batch. Only their records are kept, not their history events,
-   * which reduces garbage collection.
-   */
+  /** The operations to check in the next batch. Keeping records instead of history events reduces garbage collection. */
   private readonly records: OperationRecord[] = [];
 
   /** `stamps` supplies versions' timestamps. `broken` is called for each operation that violates a guarantee. */
@@ -32,8 +26,7 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // Operations are checked in batches, using their versions' timestamps. Finish the pending batch before any
-    // timestamp changes, so that it is checked against the old timestamps.
+    // Batches of operations are checked against version timestamps, so finish the pending batch before those change.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

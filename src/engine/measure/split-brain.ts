@@ -8,7 +8,7 @@ export type SplitBrains = Readonly<
   Record<string, { readonly past: Micros; readonly since: Micros | null }>
 >;
 
-/** The kinds of event after which the number of primaries may have changed. */
+/** The kinds of event after which the number of replicas that act as leader may have changed. */
 export const PRIMARY_NOTES: ReadonlySet<string> = new Set([
   'became-leader',
   'stepped-down',

@@ -10,10 +10,7 @@ const ERA = 2 ** 45;
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /**
-   * The timestamp of each version. A null entry means that the timestamp is not known yet and that `beforeChange` must
-   * be called before it is set.
-   */
+  /** Each version's timestamp. Null means that it is not known yet and that `beforeChange` must run before it is set. */
   private stamps: ByOperation<Stamp | null>;
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
@@ -33,10 +30,7 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /**
-   * Notes that the caller depends on this version having no timestamp yet. If one is set later, `beforeChange` is
-   * called first.
-   */
+  /** Notes that the caller relies on this version having no timestamp. Setting one later calls `beforeChange` first. */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }

@@ -30,8 +30,7 @@ export function readerOf(
     return subjectOfOrderConflict(violation, history, orderOf);
   }
   if (second === INITIAL) {
-    // The violation is that an operation read the initial value after version `first` had been observed. Find that
-    // stale operation at the end of a real-time edge.
+    // An operation read the initial value after `first` had been observed. It is the target of a real-time edge.
     const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
@@ -43,7 +42,10 @@ export function readerOf(
   return { reader: history.operation(violation.blame), missed: second };
 }
 
-/** For two conflicting versions, returns the operation that read the older one and the newer version that it missed. */
+/**
+ * Given two conflicting versions, returns the operation that read the older one (`reader`), together with the newer
+ * version (`missed`).
+ */
 function subjectOfOrderConflict(
   { versions: [first, second], edges, blame }: Violation,
   history: History,
@@ -52,8 +54,7 @@ function subjectOfOrderConflict(
   const [a, b] = [history.operation(first!), history.operation(second!)];
   const wasOver = (one?: OperationRecord, other?: OperationRecord): boolean =>
     one !== undefined && other !== undefined && one.finishedIndex < other.invokedIndex;
-  // Decide whether the `first` version is the older one. Compare the two writes by real time, or by timestamp if they
-  // were concurrent.
+  // Decide whether `first` is the older version: by the writes' real time, or by timestamp if they were concurrent.
   const isOlder = wasOver(a, b) || (!wasOver(b, a) && (orderOf(first!, second!) ?? -1) < 0);
   const shown = edges.find(({ from, why }) => from === second && why === 'reads-from');
   return isOlder || !shown

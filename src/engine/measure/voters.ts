@@ -11,8 +11,7 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
     const known = protocol.deciders(state, key);
-    // Under Dynamo (`versions`), the voters are the key's owners, which never change. Any replica's answer is therefore
-    // current.
+    // Under Dynamo, the voters are the key's owners, which never change, so any replica's answer is current.
     if (protocol.agreesBy === 'versions') return known;
     if (!newest || known.since > newest.since) newest = known;
   }

@@ -17,7 +17,7 @@ export interface World {
   }[];
   readonly services: readonly {
     readonly name: string;
-    /** How the service's replicas agree at the start of the run. */
+    /** How the service's replicas reach agreement (such as by a replicated log) at the start of the run. */
     readonly agreesBy: AgreesBy;
     readonly slots: readonly Slot[];
     readonly keys: readonly Key[];
@@ -32,10 +32,7 @@ export interface World {
   readonly shows?: (service: string, key: Key, content: Content) => string;
   /** True if any client makes blind writes. */
   readonly overwrites: boolean;
-  /**
-   * The length of the run. If no link is ever healed, the time that replicas take to converge is measured from 10 s
-   * before the end.
-   */
+  /** The length of the run. If no link is ever healed, convergence time is measured from 10 s before the end. */
   readonly duration: Micros;
 }
 

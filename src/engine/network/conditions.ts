@@ -14,7 +14,7 @@ import type { Micros } from '../model.ts';
 export const STORM_SLOWER = 3;
 export const STORM_LOSS = 0.05;
 export const STORM_BANDWIDTH = 0.6;
-/** Length of one outage of a flapping link. Windows are aligned to time 0, so all modes see the same outages. */
+/** The length of one outage of a flapping link. Outages begin at multiples of this, so all modes see the same ones. */
 export const FLAP_WINDOW: Micros = 200_000;
 export const FLAP_SHARE = 0.1;
 

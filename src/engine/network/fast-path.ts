@@ -16,20 +16,14 @@ export interface FastPathHop {
   readonly delay: Delay;
   /** Extra delay for a link between regions. */
   readonly remote: Micros;
-  /**
-   * Random delays are computed by hashing. This is the part of the hash that is the same for all messages on this link,
-   * computed once in advance.
-   */
+  /** Random delays come from a hash. This is its precomputed part, which is the same for all messages on this link. */
   readonly prefix: number;
 }
 
 const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
   setKey(from, to, classIndex, reason.cause, index);
 
-/**
- * Draws the random delay of a message on one link. The draw depends on the message, which must have been selected
- * beforehand by a call to `drawFor`.
- */
+/** Draws a message's random delay on one link. The message must first be selected by a call to `drawFor`. */
 const crossing = ({ delay, remote, prefix }: FastPathHop): Micros =>
   unboxed(Math.max(1, sampleDelay(delay, keyedDraw(prefix))) + remote);
 

@@ -315,8 +315,7 @@ export class FibreNetwork implements Network {
     let lostAt = Infinity;
     if (loss > 0) {
       const drawn = lossDraw(draws, fibre, transit);
-      // If the message is lost, `drawn / loss` is again uniform in [0, 1), so reuse it to pick where on the link that
-      // happens.
+      // For a lost message, `drawn / loss` is again uniform in [0, 1), so reuse it to pick the place on the link.
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }
     const where = this.position[fibre]!;
@@ -329,7 +328,6 @@ export class FibreNetwork implements Network {
   }
 }
 
-/** The random number that decides whether a message is lost on a link. */
 function lossDraw(draws: KeyedRandom, fibre: number, transit: Transit): number {
   const { from, to, classIndex, cause, weather } = transit;
   return draws.uniform(LOSS, fibre, from, to, classIndex, cause, weather);

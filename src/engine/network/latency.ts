@@ -28,10 +28,7 @@ export interface PathSpec {
 interface Path extends PathSpec {
   /** Expected latency of the shortest route over the links. */
   readonly distance: number;
-  /**
-   * Identifies this path in random latency draws. Links use their index for that, so a path's id is negative to avoid
-   * collisions.
-   */
+  /** Identifies this path in random latency draws. Negative, so that it cannot collide with a link's index. */
   readonly entity: number;
 }
 

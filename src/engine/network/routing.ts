@@ -55,7 +55,10 @@ export function routingTable(
   return table;
 }
 
-/** Bellman-Ford, which is fast enough: topologies are small and tables change only after cuts. */
+/**
+ * Computes each site's distance to `destination`. Bellman-Ford is fast enough, as topologies are small and routes
+ * change only after cuts.
+ */
 export function distances(
   sites: number,
   open: readonly { readonly a: number; readonly b: number; readonly cost: number }[],

@@ -12,10 +12,7 @@ export interface Alert {
   cleared: Micros | null;
   /** The monitored metric's highest value while the alert was firing. */
   peak: number;
-  /**
-   * False if the alert is a false alarm: it reported replicas as suspected of having failed, but none of them had a
-   * fault.
-   */
+  /** False for a false alarm: the alert reported replicas as suspected to be down, but none of them had a fault. */
   isTrue: boolean;
 }
 

@@ -74,8 +74,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // The load can be raised by adding clients or, failing that, by making them faster. A client sends one request at a
-  // time, so faster clients work only if their interval between requests still exceeds their timeout.
+  // Raise the load by adding clients or, failing that, by shortening the gap between their requests. A client sends one
+  // request at a time, so that gap must stay longer than its deadline.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -83,10 +83,7 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   );
 }
 
-/**
- * The leader's host at time `at` in the first service that has clients, or that service's first host if it has no
- * leader.
- */
+/** The host that leads the first service with clients at time `at`, or that service's first host if none leads. */
 function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: boolean } {
   const simulation = createSimulation(run, { measured: false });
   simulation.runUntil(at - 1);
@@ -101,10 +98,7 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
   };
 }
 
-/**
- * Chooses the places to cut off as the minority side of a partition. Starts with `places[0]` and adds adjacent places,
- * as long as the side holds at most half of the hosts in `peers`.
- */
+/** Picks a partition's minority side: `places[0]` plus adjacent places, while it holds at most half of `peers`. */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
   const touches = ({ sites }: Place): boolean => {
@@ -202,8 +196,7 @@ export function planBattery(given: Run): BatteryPlan {
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
-  // Plan load tests only if some host or service takes time to process a request (`serviceMicros`). Otherwise load
-  // cannot slow anything down, and the test would always pass.
+  // Plan load tests only if some host or service takes time per request. Otherwise they would always pass.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
     (one) => one.serviceMicros,
   );

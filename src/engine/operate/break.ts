@@ -14,10 +14,7 @@ import { Watch } from './watch.ts';
 
 interface Trial {
   readonly seed: number;
-  /**
-   * The faults to inject. Each affects a single link or host, so the length of this list is a fair measure of how small
-   * a counterexample is.
-   */
+  /** The faults to inject. Each affects one link or host, so their count is a fair measure of a counterexample's size. */
   readonly faults: readonly Fault[];
   readonly requests: readonly Intervention[];
 }
@@ -56,7 +53,10 @@ function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario)
 const between = (dice: Dice, min: Micros, max: Micros): Micros =>
   GRAIN * dice.between(min / GRAIN, max / GRAIN);
 
-/** Generates random faults. For an outage, only link faults: stopping a client's own host would be trivial. */
+/**
+ * Generates random faults. If the goal is an outage, uses only link faults, because stopping a client's own host would
+ * cause one trivially.
+ */
 function drawFaults(
   dice: Dice,
   scenario: Scenario,
@@ -158,8 +158,9 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Drops faults and requests and shortens faults, while the run still meets `goal`. For an outage, cuts share one time
- * span and a client keeps all its requests or none, or an idle gap or two failovers could look like one outage.
+ * Removes faults and requests, and shortens faults, while the run still meets `goal`. For an outage, all cuts share one
+ * time span and a client keeps all its requests or none. Otherwise an idle gap or two failovers could pass for one
+ * outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -211,8 +212,7 @@ export function* searchForBreak({
   from = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
-  // If two user-controlled clients share a key, they can conflict on their own. Then turn off the background clients,
-  // to get a smaller counterexample.
+  // If two user-controlled clients share a key, turn off the background clients to get a smaller counterexample.
   const phones = phonesOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =

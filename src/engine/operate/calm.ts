@@ -1,7 +1,4 @@
-/**
- * Prepares a run for fault injection. It removes the run's existing faults, and builds requests for the clients that
- * have no workload of their own.
- */
+/** Prepares a run for fault injection: removes its faults and builds requests for clients that have no workload. */
 import { SECOND } from '../model.ts';
 import type { Change, Micros } from '../model.ts';
 import { keyActForms, payeesOf, refusedBy } from '../scenario/key-operations.ts';
@@ -39,8 +36,7 @@ export function calmOf(given: Run): Calm {
   const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
-  // Disable a small number of faults with one setting each. A modified scenario would have to be embedded whole, which
-  // makes the share link longer.
+  // Disable a few faults with one setting each, since embedding a modified scenario would lengthen the share link.
   if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
@@ -51,7 +47,7 @@ export function calmOf(given: Run): Calm {
 export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>
   clients.filter(({ key, workload, follows }) => key !== undefined && !workload && !follows);
 
-/** Builds a manual client's request: a read of its key or, if `isWrite`, a minimal write. */
+/** Builds a request for a client that has no workload: a read of its key or, if `isWrite`, a minimal write. */
 export function phoneRequestOf(
   scenario: Scenario,
   { id: client, key = '', service: name, onlyReads }: ClientSettings,
@@ -85,10 +81,7 @@ export function phoneRequestOf(
   return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }
 
-/**
- * The time at which the first client workload starts, rounded down to a whole second, minus one second. Generated
- * faults may start from then on.
- */
+/** When generated faults may begin: one second before the first workload starts, rounded down to a whole second. */
 export function trafficStartOf({ clients, duration }: Scenario): Micros {
   const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
   const first = Math.min(...starts);

@@ -1,9 +1,6 @@
 import type { Intervention } from '../scenario/types.ts';
 
-/**
- * The categories of failed or inconsistent requests in an incident report, in order of precedence. README.md defines
- * them.
- */
+/** The classes of failed or inconsistent requests in an incident report, by precedence. README.md defines them. */
 export const INCIDENT_CLASSES = [
   'bug',
   'outage',
@@ -36,7 +33,10 @@ export const UNANSWERED = {
 } as const satisfies Record<string, IncidentClass>;
 export type UnansweredReason = keyof typeof UNANSWERED;
 
-/** The kinds of inconsistent reply. One counts as a bug only if the run's configuration guarantees against it. */
+/**
+ * The kinds of inconsistent reply. Such a reply counts as a bug only if the run's configuration promises that it cannot
+ * occur.
+ */
 export type AnswerAnomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdraft' | 'money';
 
 const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];

@@ -9,7 +9,7 @@ import type { Micros } from '../model.ts';
 /** A period in which neither reachability nor leadership changes. */
 export interface Epoch {
   readonly since: Micros;
-  /** By site: its connected component. */
+  /** For each site, the connected component of the network that it is in. */
   readonly components: readonly number[];
   /** By run-wide replica index: whether the replica is up and not paused. */
   readonly live: readonly boolean[];
@@ -62,17 +62,14 @@ export class Connectivity implements Observer {
     return this.epochs.slice(indexAt(from), indexAt(to) + 1);
   }
 
-  /**
-   * Finds the most recent continuous period in which `holds` was true, and returns its start. Returns null if there is
-   * none, or if it ended at or before the time `after`.
-   */
+  /** Returns the start of the latest continuous period in which `holds` was true. Null if none lasted beyond `after`. */
   lastBegan(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
     if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;
     return this.epochs[this.epochs.findLastIndex((one, at) => at < last && !holds(one)) + 1]!.since;
   }
 
-  /** True if `to` is live and a round trip from `from` is possible. */
+  /** True if replica `to` is live and can exchange messages with replica `from` in both directions. */
   reaches({ components, live, parted }: Epoch, from: Slot, to: Slot): boolean {
     const [a, b] = [this.world.slots[from]!, this.world.slots[to]!];
     const isBetween = ([x, y]: HostPair): boolean =>

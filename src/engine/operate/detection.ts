@@ -35,8 +35,7 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
   // Suspicion alerts are matched to faults separately, not by this function. The remaining alerts are about lag or
   // failed requests, which clock skew cannot cause because it drops no messages.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
-  // For a replication lag alert, blame the fault if the lag began after the fault did. Allow 1 s of slack, because lag
-  // is sampled only once a second.
+  // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
   if (name === 'lag') return raised - watch.ticks[raised / TICK]!.lag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
   return watch.simulation.history.some((one) => {

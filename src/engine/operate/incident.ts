@@ -24,10 +24,7 @@ export interface Cause {
   readonly class: IncidentClass;
   readonly reason: UnansweredReason | AnswerAnomaly;
   readonly operations: OperationId[];
-  /**
-   * `first` is the time at which the earliest request with this cause was sent, and `client` is the client that sent
-   * it.
-   */
+  /** `first` is when the earliest request with this cause was sent, and `client` is the client that sent it. */
   readonly first: Micros;
   readonly client: string;
   last: Micros;
@@ -42,10 +39,7 @@ export interface SiteImpact {
   readonly longestOutage: Micros;
 }
 
-/**
- * A period in which the host `by` suspected that the hosts in `of` had failed. `of` is empty if `by` was a leader that
- * noticed only that it had lost its majority.
- */
+/** A period in which host `by` suspected the hosts in `of`. `of` is empty if a leader merely lost its majority. */
 export interface HostSuspicion {
   readonly by: string;
   readonly of: string[];
@@ -64,10 +58,7 @@ export interface Incident {
   readonly wrong: number;
   readonly unanswered: number;
   readonly inconsistent: number;
-  /**
-   * Requests not counted in `requests`: still in the admission queue (`waiting`), or never sent because their client
-   * was busy (`skipped`).
-   */
+  /** Not counted in `requests`: those awaiting admission (`waiting`) and those a busy client never sent (`skipped`). */
   readonly waiting: number;
   readonly skipped: number;
   readonly classes: Readonly<Record<IncidentClass, number>>;
@@ -77,10 +68,7 @@ export interface Incident {
   readonly broken: readonly string[];
   /** The scenario's invariants that were violated, whether or not the run's mode guarantees them. */
   readonly breached: readonly InvariantResult[];
-  /**
-   * The number of consistency violations. The same request may also be counted as a stale read or a lost write, so
-   * these counts overlap.
-   */
+  /** The number of consistency violations. The same request may also count as a stale read or a lost write. */
   readonly violations: number;
   readonly staleReads: number;
   /** The first consistency violation: when it was detected, and the clients whose replies prove it. */
@@ -93,10 +81,7 @@ export interface Incident {
   /** Number of writes lost to a crash rather than to a write conflict. */
   readonly lostInCrashes: number;
   readonly longestLeaderless: Micros | null;
-  /**
-   * The longest outage that the network did not force, because the replica could reach everything that its requests
-   * needed.
-   */
+  /** The longest outage that the network did not force: the replica could reach everything its requests needed. */
   readonly longestAvoidableOutage: Micros;
   /** The p99 latency of successful requests. */
   readonly p99: Micros | null;
@@ -104,10 +89,7 @@ export interface Incident {
 
 const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
 
-/**
- * Faults at most this far apart count as simultaneous. Some tolerance is needed, because faults that the user injects
- * while playback is paused get times one microsecond apart.
- */
+/** Faults this close together count as simultaneous, because faults injected during a pause are 1 µs apart. */
 const INSTANT: Micros = 1000;
 
 function eventsOf(

@@ -41,10 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /**
-   * For each service and replica, the states that other replicas had at earlier samples and that this replica has not
-   * reached yet, oldest first.
-   */
+  /** Per service and replica, the sampled states of other replicas that it has not yet reached, oldest first. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 
@@ -65,8 +62,7 @@ export class LagSampler implements Observer {
       const running = replicas.filter(({ state, outdated }) => state && !outdated);
       if (running.length < 2) continue;
       const isReached = targetOf(running);
-      // A replica counts as lagging while other replicas hold hints (undelivered writes) for it, even if it has newer
-      // timestamps than they do.
+      // A replica is lagging while others hold hints (undelivered writes) for it, even if its timestamps are newer.
       const hinted = new Set(
         running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
       );

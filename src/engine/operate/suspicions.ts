@@ -37,7 +37,7 @@ export class Suspicions implements Observer {
   private readonly open: Suspicion[][];
   private readonly connectivity: Connectivity;
   private readonly replicas: () => readonly ReplicaView[];
-  /** By replica: the leader that it last followed. Removed once it suspects that leader. */
+  /** The leader that each replica last followed. The entry is removed once the replica suspects that leader. */
   private readonly followed = new Map<Slot, Slot>();
   /** By receiver and sender: the send time of the latest message that showed the sender to be alive. */
   private readonly heard: Micros[][];
@@ -77,8 +77,7 @@ export class Suspicions implements Observer {
 
   delivered({ from, to, kind, sentAt }: Flight): void {
     if (to < 0 || from < 0) return;
-    // Under Raft, only replication messages and their replies count as hearing from a peer. A vote message does not
-    // show that a leader is still active.
+    // Under Raft, only replication traffic counts as hearing from a peer. A vote does not show an active leader.
     const isSign =
       FROM_LEADER.has(kind) ||
       kind === 'append-entries-reply' ||

@@ -17,10 +17,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/**
- * The failure reasons that mean the system was unavailable. Any other reason means that a business limit refused the
- * request.
- */
+/** Failure reasons that mean the system was unavailable. Any other means that a business limit refused the request. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -54,10 +51,7 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/**
- * Returns why a request went unanswered, if the cause was that something it needed was down or unreachable, such as its
- * replica, the leader or a quorum. Otherwise returns null.
- */
+/** Returns why a request went unanswered, if a replica, leader or quorum it needed was down or unreachable; else null. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -72,8 +66,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // Also check the quorum size that the replica's reply asked for. It can exceed what the mode implies, for example
-    // if an adaptive policy raised the consistency level.
+    // Also check the quorum size given in the reply, since an adaptive policy may have raised it above the mode's.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -88,15 +81,9 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
 }
 
-/**
- * A timeout is attributed to queueing if a service's backlog, as a waiting time, exceeded this fraction of the time
- * that the client waited.
- */
+/** A timeout is blamed on queueing if a service's queueing delay exceeded this fraction of the client's wait. */
 const QUEUE_SHARE = 0.1;
-/**
- * How long, in microseconds, a lost message can still have effects: a stalled connection, a peer suspected of having
- * failed, or an election.
- */
+/** How long, in microseconds, a lost message can still cause a stalled connection, a suspected peer or an election. */
 const AFTER_LOSS = 2_000_000;
 
 /** Why a request went unanswered although everything that it needed was reachable. */

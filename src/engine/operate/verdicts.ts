@@ -30,10 +30,7 @@ export interface BatteryPlan {
   readonly deadline: Micros;
 }
 
-/**
- * The verdicts of a fault injection test, worst first. `untested` means that the fault does not apply to the scenario,
- * or that the run produced no reply to check.
- */
+/** Fault injection verdicts, worst first. `untested`: the fault does not apply, or the run produced no reply to check. */
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
 
@@ -82,10 +79,7 @@ export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'bu
 export interface ChecklistAnswer {
   readonly name: (typeof ASKED_OF_RUNS)[number];
   readonly answer: 'yes' | 'no' | 'unknown';
-  /**
-   * The test run on which this checklist item's answer is based. If several runs test the item, it is the one with the
-   * worst result.
-   */
+  /** The test run behind this checklist item's answer. If several runs test the item, it is the worst of them. */
   readonly run: BatteryRun | null;
   /** The value measured for this checklist item. `limit` is its target. */
   readonly value: number | null;
@@ -96,10 +90,7 @@ export interface ChecklistAnswer {
 export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
   (requests - unanswered) / (requests + waiting || 1);
 
-/**
- * Returns the site with the lowest fraction of requests answered, and that fraction. If the fraction for the whole run
- * is even lower, returns that instead, with `site` null.
- */
+/** Returns the site with the lowest fraction of requests answered, or the whole run (`site` null) if that is lower. */
 export const worstSiteOf = (incident: Incident) =>
   [
     ...incident.sites.map(({ site, requests, unanswered }) => ({

@@ -28,10 +28,7 @@ export interface TickSample {
 export class Watch {
   readonly simulation: Simulation;
   readonly ticks: TickSample[] = [{ lag: 0, backlog: [], isSlowed: false }];
-  /**
-   * Maps each unanswered request to the reason, but only if its replica could not reach another replica or a service
-   * that the request needed.
-   */
+  /** The reason for each request that went unanswered because its replica could not reach another replica or service. */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
   connectivity!: Connectivity;
   suspicions!: Suspicions;
@@ -70,7 +67,7 @@ export class Watch {
     return this;
   }
 
-  /** Records why each unanswered request failed as soon as it ends, since quorum sizes may change later. */
+  /** When a request ends unanswered, records the reason at once, since quorum sizes may change later. */
   private judgeFinished(): void {
     const { simulation } = this;
     const { operations } = simulation;

@@ -40,7 +40,7 @@ export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
 
 /** A resolved service, from which a protocol builds its replicas. */
 export interface ProtocolSetup<Settings extends object = object> extends Levels {
-  /** Host ids by replica, so that settings can refer to hosts. */
+  /** The host id of each replica, so that settings can refer to hosts. */
   readonly hosts: readonly string[];
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
@@ -51,10 +51,7 @@ export interface ProtocolSetup<Settings extends object = object> extends Levels 
   asked(): readonly ReplicaId[];
   /** How long a client waits for a reply; Infinity if the caller is not a scenario client. */
   readonly deadlineOf: (client: ClientId) => Micros;
-  /**
-   * Returns a random number in [0, 1) that is always the same for a given run, service and purpose (`what`). Returns 0
-   * when the setup is not part of a run.
-   */
+  /** Returns a random number in [0, 1) that is fixed for a given run, service and purpose (`what`); 0 outside a run. */
   draw(what: string): number;
 }
 
@@ -73,7 +70,7 @@ export interface ReadWriteAbility {
 /** A replica's state for display in the UI, as plain data of bounded size. */
 export interface ReplicaInspection {
   readonly protocol: string;
-  /** Ids of the operations that this view mentions. */
+  /** Ids of the operations that this snapshot of the replica mentions. */
   readonly operations: readonly OperationId[];
 }
 
@@ -88,7 +85,7 @@ export interface UpstreamDefault {
    * `others` means the remaining modes, and `nobody` means none.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
-  /** The settings that reproduce the real default. Null if no setting can, so it is only documented. */
+  /** The settings that reproduce the real system's default. Null if none can; the default is then only documented. */
   readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
 }
 
@@ -112,10 +109,7 @@ export interface RunningRecord {
   readonly blocks?: (state: object) => ReplicaBlocks;
   /** The replicas that store this key. */
   readonly keepers: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
-  /**
-   * The replicas that vote on this key according to the initial configuration. This is the fallback when no replica is
-   * up to report the current voters.
-   */
+  /** This key's voters in the initial configuration. Used when no replica is up to report the current voters. */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
    * For each replica, whether it could read and write `key` if it could reach only the replicas in `joined`. If a
@@ -126,10 +120,7 @@ export interface RunningRecord {
     key: Key,
     joined: readonly ReplicaId[],
   ) => readonly ReadWriteAbility[];
-  /**
-   * Returns an upper bound on how stale this replica's data is now. Returns null if the data is too stale to serve, and
-   * undefined if the service does not track staleness.
-   */
+  /** An upper bound on this replica's staleness. Null if it is too stale to serve; undefined if that is not tracked. */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
   /** For log-based protocols: true if replicas serve reads locally, so they may be stale. */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
@@ -141,15 +132,9 @@ export interface RunningRecord {
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /**
-   * Used for a replica that already runs this protocol: the replica keeps its state and gets this new configuration.
-   * Null if its configuration does not change.
-   */
+  /** The new configuration for a replica that already runs this protocol and keeps its state. Null if unchanged. */
   readonly again: Successor | null;
-  /**
-   * Builds the new protocol's setup for a replica that ran a different protocol until the switch, starting from the
-   * data that it held (`versions`).
-   */
+  /** Builds the setup of a replica that switches from another protocol, based on the data that it held (`versions`). */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
@@ -176,10 +161,7 @@ export interface ProtocolRecord<Settings extends object = object>
    * traffic. By default, a heartbeat costs one message per peer and a request one round trip per replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
-  /**
-   * An upper bound on the time that the replicas need to converge when there are no faults, as measured by their own
-   * (possibly drifting) clocks.
-   */
+  /** An upper bound on the time that the replicas need to converge without faults, as their own clocks measure it. */
   readonly settles: (setup: ProtocolSetup) => Micros;
   /** Returns `config` with new read and write consistency levels. Absent if the protocol has none. */
   readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;

@@ -11,7 +11,7 @@ import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/** Maximum cases listed per kind, and operations listed per case. */
+/** The most cases (operations or accounts behind a metric) listed per kind, and the most operations listed per case. */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -28,10 +28,7 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /**
-   * The operations that make up this case, which is one occurrence counted by a metric. Empty if the case is about an
-   * account's balance.
-   */
+  /** The operations in this case (one occurrence counted by a metric). Empty if it is about an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** If this case is an overdraft, the account's balance before the payments that overdrew it. */
@@ -45,10 +42,7 @@ export interface CaseGroup {
   /** The number of cases in the group. Like `amount`, it covers all of them, even those left out of `listed`. */
   readonly count: number;
   readonly amount: number;
-  /**
-   * The cases to list. Those that involve a request made by the user or a script come first. The rest follow in time
-   * order.
-   */
+  /** The cases to list: first those that involve a request by the user or a script, then the rest in time order. */
   readonly listed: readonly Case[];
 }
 
@@ -93,8 +87,7 @@ const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // A metric can refer to another simulation run, for comparison. Such a metric has no operations to list from this
-  // run's history.
+  // A metric that refers to another simulation run has no operations to list from this run's history.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations

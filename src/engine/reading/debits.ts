@@ -1,7 +1,4 @@
-/**
- * Finds which payments a balance reflects, by following the chain of versions from the current one back to the initial
- * one.
- */
+/** Finds which payments a balance reflects, by following its chain of versions back to the initial one. */
 import type { OperationRecord } from '../history/history.ts';
 import { INITIAL, amountOf } from '../model.ts';
 import type { Value } from '../model.ts';
@@ -10,10 +7,7 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/**
- * The step limit of the search that works out which payments were really debited. It is needed because the search
- * branches at every payment whose outcome is unknown.
- */
+/** Step limit of the search for which payments were really debited. The search branches at every unknown outcome. */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>
@@ -57,10 +51,7 @@ function takenFrom(
   return found.size === 1 ? [...found][0]! : null;
 }
 
-/**
- * Returns how many rupees of this client's payments are reflected in the account's balance. It uses the newest version
- * of the balance that any running replica holds.
- */
+/** The rupees of this client's payments that are reflected in the newest balance held by any running replica. */
 export function debited(
   run: Simulation,
   { service, key, client }: ScenarioFocus & { client: string },

@@ -52,10 +52,7 @@ export function otherRun(
   };
 }
 
-/**
- * A measurement may ask for a different `mode` or `strategy` than `simulation` has. This function returns a simulation
- * with that mode or strategy, advanced to the same time.
- */
+/** Returns a simulation under the `mode` or `strategy` that `measurement` asks for, at the same time as `simulation`. */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -65,10 +62,7 @@ const fromTheStart: OtherRuns = (measurement, simulation) => {
   return other;
 };
 
-/**
- * Evaluates a metric without modifying the simulation. Throws if the metric names a `strategy` that the scenario
- * lacks.
- */
+/** Evaluates a metric without changing the simulation. Throws if it names a `strategy` that the scenario lacks. */
 export function evaluate(reading: Operand, simulation: Simulation, under = fromTheStart): Result {
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
@@ -99,10 +93,7 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
   }
 }
 
-/**
- * Some metrics are measured on a rerun under another mode or strategy. Returns a function that provides those reruns,
- * and caches them so that each is simulated only once.
- */
+/** Returns a function that provides and caches the reruns, under another mode or strategy, that some metrics need. */
 function sharedRuns(readings: readonly Reading[]): OtherRuns {
   const runs = new Map<string, Simulation>();
   const keyOf = ({ strategy, mode }: OtherRun): string => JSON.stringify([strategy, mode]);

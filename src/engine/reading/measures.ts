@@ -51,10 +51,7 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 const finished = (run: Simulation, filter: Filter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/**
- * Returns the stale reads of register keys as `reads`, and a function `by` that gives how long a read's value had been
- * out of date.
- */
+/** Returns the stale reads of register keys, and a function `by` that gives how long a read's value had been stale. */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
   const reads = selectOperations(run, filter).filter(
@@ -79,10 +76,7 @@ const contents = (run: Simulation, filter: ReplicaFilter) =>
     }),
   );
 
-/**
- * Returns, for each key that `filter` selects, the value to which its replicas would converge. Returns null if no key
- * is selected, or if a selected key has no running replica.
- */
+/** Returns the value that each selected key would converge to. Null if none is selected or one has no running replica. */
 export function storedAt(run: Simulation, filter: ReplicaFilter) {
   const keys = keysOf(run, filter);
   if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0)) return null;

@@ -35,7 +35,7 @@ export function minorityIn(simulation: Simulation): (operation: OperationRecord)
   };
 }
 
-/** Total time so far during which some host was on a minority side. */
+/** Total time so far during which at least one host was on the minority side of a partition. */
 export const partitionTime = (simulation: Simulation): Micros =>
   spansOf(simulation).reduce(
     (sum, { from, hosts }, i, spans) =>

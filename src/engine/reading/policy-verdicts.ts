@@ -7,10 +7,7 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/**
- * A policy rule's activation is rated needless if, in the same run without the policy, no request fails within this
- * time after it.
- */
+/** Activating a policy rule counts as needless if, without the policy, no request fails within this time afterwards. */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;
@@ -29,10 +26,7 @@ export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   });
 }
 
-/**
- * Keeps the rule changes that the policy itself decided on. Drops those in which a rule ended only because of a crash
- * or a mode switch (`seen` is null).
- */
+/** Keeps the rule changes that the policy decided on, not those due to a crash or mode switch (`seen` is null). */
 export const decided = (changes: readonly PolicyChange[]): readonly PolicyChange[] =>
   changes.filter(({ seen }) => seen !== null);
 
@@ -74,8 +68,7 @@ export function countVerdicts(
       own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
     );
     let isBlind = false;
-    // Loop over the periods in which no policy rule was active. Each lasts until the next entry in `changes`, if there
-    // is one.
+    // Loop over the periods with no active policy rule. Each lasts until the next entry in `changes`, if any.
     for (const [index, start] of [{ time: 0, rule: null }, ...changes].entries()) {
       if (start.rule) continue;
       const end = changes[index]?.time ?? Infinity;

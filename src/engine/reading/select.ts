@@ -9,7 +9,7 @@ import type { Filter, Moment, Names, ReplicaFilter } from './types.ts';
 const fits = (name: string, id: string): boolean =>
   name.endsWith('*') ? id.startsWith(name.slice(0, -1)) : id === name;
 
-/** If `names` is undefined, every id matches. */
+/** True if `id` matches one of `names`. If `names` is undefined, every id matches. */
 export const matches = (names: Names | undefined, id: string | undefined): boolean =>
   names === undefined ||
   (id !== undefined &&

@@ -52,10 +52,7 @@ export interface Filter extends ReplicaFilter {
   readonly offline?: boolean;
   /** Matches operations sent to a host on a partition side without a majority of all hosts. */
   readonly minority?: boolean;
-  /**
-   * Selects the requests that the client retried because the first attempt got no answer. Each attempt of such a
-   * request matches.
-   */
+  /** Matches every attempt of each request that the client retried because its first attempt got no answer. */
   readonly retried?: boolean;
 }
 
@@ -90,10 +87,7 @@ export const OPERATION_MEASURES = [
   'repeatedDebits',
 ] as const;
 
-/**
- * The invariants whose violations the `breaches` metric can count. Invariants about bank accounts are not listed,
- * because they have separate metrics.
- */
+/** The invariants whose violations the `breaches` metric counts. Bank account invariants have separate metrics. */
 export const COUNTED_INVARIANTS = ['no-double-spend', 'converged', 'nothing-lost'] as const;
 
 export interface DiscrepancyFilter extends KeyFilter {
@@ -151,10 +145,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
 
 export type Measure = keyof Parameters;
 
-/**
- * Makes a metric be measured on a rerun with this `strategy` or `mode`, using the same seed and interventions. If
- * neither is set, the current run is measured.
- */
+/** Measures a metric on a rerun with this `strategy` or `mode`, if one is set. The seed and interventions are kept. */
 export interface OtherRun {
   readonly strategy?: string;
   readonly mode?: Mode;
@@ -169,10 +160,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /**
-       * Only for the operator `times`: the name of a metric whose `price`, which the user can edit, is an extra factor
-       * in the product.
-       */
+      /** Only for `times`: names a metric whose user-editable `price` is an extra factor in the product. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

@@ -91,10 +91,7 @@ export function withUpstreamDefaults(scenario: Scenario): Scenario {
   return { ...scenario, services: Object.fromEntries(services) };
 }
 
-/**
- * Identifies a setting that the scenario sets explicitly, and that `withUpstreamDefaults` therefore does not replace
- * with a real system's default.
- */
+/** A setting that the scenario sets explicitly, which `withUpstreamDefaults` therefore leaves unchanged. */
 export interface OwnNumber {
   readonly service: string;
   readonly original: UpstreamDefaultId;

@@ -1,7 +1,4 @@
-/**
- * Tracks the bank balances. It uses the most recent state that any replica has applied, so it keeps working while there
- * is no leader.
- */
+/** Tracks bank balances from the latest state that any replica has applied, so it works even without a leader. */
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
 import type { Key, Micros } from '../model.ts';
@@ -16,10 +13,7 @@ export class Audit implements Observer {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly accounts: readonly (readonly Key[])[];
-  /**
-   * For each service, the state of the replica that has applied the most of the log so far. It is kept even if that
-   * replica then crashes.
-   */
+  /** For each service, the state of the replica that has applied the most log entries. Kept even if it crashes. */
   private readonly furthest: (LedgerReplica & {
     readonly branch: number;
     readonly index: number;

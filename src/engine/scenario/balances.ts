@@ -37,7 +37,7 @@ export interface AccountBook {
   readonly balance: number;
   /** How each payment was posted to the account, by the client's operation id. */
   readonly booked: ReadonlyMap<OperationId, Booked>;
-  /** True if a payment that is not booked yet may still be booked. */
+  /** True if the payment `id`, which is not in the ledger yet, may still be recorded there. */
   readonly mayCome: (id: OperationId) => boolean;
   /** The batch interval, if the payment method uses batches. */
   readonly every?: Micros;
@@ -53,10 +53,7 @@ function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['rep
   return replicas.filter((one) => (one.state ? running : surviving).includes(one));
 }
 
-/**
- * Maps each service to its replicas and the version that each holds of every key. Replicas whose log will be rolled
- * back after a forced failover (takeover) are left out.
- */
+/** Maps each service to its replicas and their versions of every key. Omits replicas that a takeover will roll back. */
 function replicasByService({ scenario, replicas }: LedgerSource) {
   return new Map(
     Object.keys(scenario.services).map((id, index) => [

@@ -124,7 +124,7 @@ export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFa
   );
 }
 
-/** Checks that the background clients fit within the scenario limits. The error says how many would. */
+/** Checks that the background clients fit within the scenario limits. If not, the error says how many would fit. */
 function checkCrowdSize(
   scenario: Scenario,
   crowd: Crowd,

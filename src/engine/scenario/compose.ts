@@ -53,10 +53,7 @@ import type { Intervention, Mode, Run, Scenario } from './types.ts';
 
 /** Instrumentation for reports, benchmarks and tests. The web app uses none of it. */
 export interface SimulationOptions {
-  /**
-   * Receives every random draw, so that tests can check that a run has the same delays and losses in every mode. A
-   * clone of the simulation does not call it.
-   */
+  /** Receives every random draw, so tests can compare delays and losses across modes. Clones do not call it. */
   readonly recorder?: (drawn: RecordedDraw) => void;
   /** Creates extra observers, such as invariant checkers, with access to the replicas. */
   readonly observers?: (

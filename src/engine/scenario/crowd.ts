@@ -6,10 +6,7 @@ import { power } from '../kernel/exact-math.ts';
 import type { Key } from '../model.ts';
 import type { ClientSettings, Crowd, Scenario } from './types.ts';
 
-/**
- * Background clients pick wallets by Zipf weights. This is the weight of the most popular wallet, and the other weights
- * are scaled from it and rounded to integers.
- */
+/** The Zipf weight of the background clients' most popular wallet. Other weights are scaled from it and rounded. */
 const WEIGHT_FIRST = 1_000_000;
 
 export const crowdClient = (index: number): string => `crowd-${index + 1}`;

@@ -10,7 +10,7 @@ export interface Fared extends Partial<Booked> {
 }
 
 export interface BillSeen extends Reconciliation {
-  /** The number of finished payments; `approved` counts those that succeeded. */
+  /** `asked` is the number of finished payments; `approved` counts those that succeeded. */
   readonly asked: number;
   readonly approved: number;
   /** Each interactive client's last payment, by client id. */

@@ -26,10 +26,7 @@ export interface GeneratedFailure {
 /** The delay that a slow replica adds to each message. A slow disk adds twice this to each sync. */
 export const SLOW_BY: Micros = 50_000;
 
-/**
- * Groups the scenario's sites into data centres: one per region if the hosts span several regions, otherwise one per
- * site. They keep the order of `sites`.
- */
+/** Groups sites, in order, into data centres: one per region if the hosts span several regions, else one per site. */
 export function placesIn({ sites, hosts }: Scenario): Place[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   const byRegion = new Set(used.map(({ region }) => region)).size > 1;
@@ -47,7 +44,6 @@ export function placesIn({ sites, hosts }: Scenario): Place[] {
 const leaves = ({ sites }: Place, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
-/** Isolates these data centres by cutting every link that leaves them. */
 export function cutOff(
   { fibres: all }: Scenario,
   places: readonly Place[],

@@ -23,8 +23,7 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
-  // A call that settles or undoes an earlier call (`call.of`) must name the same party, key and service as that call.
-  // Otherwise it would silently do nothing.
+  // A call that settles or undoes another (`call.of`) must name the same party, key and service, or it does nothing.
   const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
   const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);

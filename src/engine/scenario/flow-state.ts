@@ -1,7 +1,4 @@
-/**
- * Inspects the replicas' state to find the stage that each multi-step payment has reached, and what effect its calls
- * have had on other services.
- */
+/** Reads from the replicas' state each multi-step payment's stage, and the effects of its calls on other services. */
 import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';

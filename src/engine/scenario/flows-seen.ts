@@ -34,9 +34,7 @@ export interface Trail {
   readonly amount: number;
   /** The last status reply that the client got, if any. `stage` is null if the service did not know the payment. */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
-  /**
-   * The payment's outcome as the client learned it later, by a status check, after the original request had timed out.
-   */
+  /** The payment's outcome as the client learned it from a status check, after the original request had timed out. */
   readonly lateReply: string | null;
   readonly nextCheckAt: Micros | null;
   /** Number of the same client's earlier operations that are still pending. */
@@ -46,27 +44,24 @@ export interface Trail {
   readonly calls: readonly TrailCall[];
 }
 
-/** A service that runs multi-step payments, and a service that it calls. */
+/** A pair of services: one that runs multi-step payments, and one that it calls. */
 export interface Link {
   readonly caller: string;
   readonly callee: string;
   /** Number of calls unanswered for a second or more. */
   readonly overdue: number;
-  /**
-   * The state of the calling service's circuit breaker. Null if that service has no circuit breaker, or currently has
-   * no leader.
-   */
+  /** The state of the calling service's circuit breaker. Null if that service has no breaker or no leader. */
   readonly breaker: AwaitedCalls['breaker'] | null;
 }
 
 export interface FlowsSeen {
-  /**
-   * For each client that the user controls, by client id: the progress of its latest operation. A client that has sent
-   * none has no entry.
-   */
+  /** The progress of each user-controlled client's latest operation, by client id. Absent if it has sent none. */
   readonly trails: Readonly<Record<string, Trail>>;
   readonly links: readonly Link[];
-  /** By replica: its number of unfinished multi-step payments; null if it is down or runs none. */
+  /**
+   * For each replica, the number of unfinished multi-step payments. Null if the replica is down or does not run such
+   * payments.
+   */
   readonly unfinished: readonly (number | null)[];
   /**
    * Three lists of client ids. `requests` has one entry per request in the last second, `checks` one per status check
@@ -75,10 +70,7 @@ export interface FlowsSeen {
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];
   readonly pending: readonly ClientId[];
-  /**
-   * Counts the payments that timed out at the client but finished later: `ok` for those that succeeded, and `other` for
-   * the rest.
-   */
+  /** Counts the payments that finished after their client timed out: `ok` if they succeeded, `other` if not. */
   readonly endedLate: { readonly ok: number; readonly other: number };
   /** Money debited but not yet credited. Null if the payments are not bank transfers, or a bank is down. */
   readonly inFlight: number | null;
@@ -180,10 +172,7 @@ function inFlightOf(
   return sum;
 }
 
-/**
- * Builds a snapshot of the multi-step payments that involve `service`, either because it coordinates them or because
- * they call it.
- */
+/** Builds a snapshot of the multi-step payments that `service` coordinates or is called by. */
 export function flowsSeen(simulation: Simulation, flows: Flows, service: string): FlowsSeen {
   const { scenario, history, replicas, now } = simulation;
   const read = flowStateOf(simulation);

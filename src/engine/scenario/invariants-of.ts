@@ -17,9 +17,7 @@ export interface InvariantResult {
   readonly breaches: number;
 }
 
-/**
- * For each register, finds the lowest negative balance that any client saw, and returns the total of these overdrafts.
- */
+/** Returns the sum of the registers' overdrafts, taking for each the lowest negative balance that any client saw. */
 function registersBelowZero({ history, scenario }: Simulation): number {
   const lowest = new Map<string, number>();
   for (const { service, op, data, seen } of history) {
@@ -39,8 +37,7 @@ export function invariantsOf(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // `measures.belowZero`, when present, already includes the overdrafts that `audit` found. So use the audit's count
-  // only as a fallback, to avoid counting them twice.
+  // `measures.belowZero` already includes the overdrafts that `audit` found, so the audit's count is only a fallback.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     breaches(

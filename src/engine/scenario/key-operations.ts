@@ -17,17 +17,11 @@ export const keyActForms = (
 export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   kindsOf(service)(key).join !== undefined;
 
-/**
- * True if the key does not accept blind writes. That is so for most CRDTs, because overwriting one would drop
- * concurrent changes.
- */
+/** True if the key refuses blind writes, as most CRDTs do, since overwriting one would drop concurrent changes. */
 const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
   mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
 
-/**
- * True if the key is checked as a register: it is neither a CRDT nor a type, such as a bank account, that stores each
- * operation's result.
- */
+/** True if the key is checked as a register: it is neither a CRDT nor a type that stores each operation's result. */
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
 
@@ -40,23 +34,17 @@ export function readResultOf(
   return content.data === null || !show ? content.data : show(content).items;
 }
 
-/**
- * The service's keys to which a client can send a multi-step payment: those whose data type makes calls to other
- * services.
- */
+/** The service's keys that accept a multi-step payment: those whose data type calls other services. */
 export function payeesOf(service: ServiceSettings): readonly Key[] {
   const kindOf = kindsOf(service);
   return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
 }
 
-/**
- * True if any key has a data type that stores the result of each operation. Such a key works only on a replicated log,
- * such as Raft's.
- */
+/** True if any key's data type stores the result of each operation, which requires a replicated log such as Raft's. */
 export const needsLog = (service: ServiceSettings): boolean =>
   Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
 
-/** True if all keys hold plain numbers. */
+/** True if all keys hold plain numbers, which is so when the service declares no data types in `keys`. */
 export const holdsOnlyNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): boolean =>
   Object.keys(keys).length === 0;
 
@@ -86,9 +74,7 @@ export function checkChange(
   return refused('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
 }
 
-/**
- * Returns null if the intervention is valid. Otherwise returns the name of the key or service that does not support it.
- */
+/** Returns the name of the key or service that does not support the intervention, or null if it is valid. */
 export function refusedBy(
   { clients, services }: Pick<Scenario, 'clients' | 'services'>,
   asked: Intervention,

@@ -25,10 +25,7 @@ export interface KeySettings {
   limit?: number | 'share';
   /** The interval between settlement batches, for keys of kind `clearing`. Default: half an hour. */
   every?: Micros;
-  /**
-   * For keys of kind `account`: whether the account honours idempotency keys. If false, a retried debit or credit is
-   * applied a second time. Default: true.
-   */
+  /** Whether an `account` key honours idempotency keys (default: true). If not, a retry is applied a second time. */
   idempotent?: boolean;
   /** The state machine of a multi-step payment. Required if `kind` is `flow`. */
   flow?: FlowTable;

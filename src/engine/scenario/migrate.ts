@@ -10,10 +10,7 @@ import type { UnknownFields } from '../validation/spelling.ts';
 const SHARES_MERGE_SINCE = 5;
 
 type Fields = UnknownFields;
-/**
- * Maps the setting path of each group of keys to that group's `kind` (data type) and `join` (how conflicts are
- * resolved).
- */
+/** Maps each key group's setting path to its `kind` (data type) and `join` (conflict resolution). */
 type Groups = ReadonlyMap<string, Fields>;
 
 /** Migrates an unvalidated run. Returns the same object if it needs no migration. */

@@ -13,10 +13,7 @@ type Join = NonNullable<Kind['join']>;
 
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
-/**
- * For each CRDT key, counts the acknowledged updates that its replicas lack. `combine` turns the contents of the key's
- * replicas into a single count.
- */
+/** Counts each CRDT key's acknowledged updates that replicas lack. `combine` reduces their contents to one count. */
 function lacking(
   simulation: RunSource,
   combine: (
@@ -50,14 +47,11 @@ function lacking(
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-/**
- * Counts acknowledged CRDT updates that have not reached every replica. For each key it takes the count of the replica
- * that lacks the most, and then sums over all keys.
- */
+/** Counts acknowledged CRDT updates that replicas lack: for each key, the most that one replica lacks, summed. */
 export const missingIn = (simulation: RunSource): number =>
   sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 
-/** Acknowledged CRDT updates that no replica has, so no repair can restore them. `part` limits the keys. */
+/** Counts the acknowledged CRDT updates that no replica has, so no repair can restore them. `part` limits the keys. */
 export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
   sum(
     lacking(

@@ -22,18 +22,14 @@ function migrateVersions(
     const kind = kindOf(key);
     const held = versions.find((version) => version.key === key);
     const value = held?.value ?? { id: INITIAL, ...kind.initial(initial[key]!) };
-    // A key that was never written has no version, so create one with timestamp zero. The timestamp does not matter,
-    // because the keys migrated here are CRDTs, which ignore it.
+    // Give a never-written key a version with timestamp zero. Any timestamp would do, since CRDTs ignore it.
     const version = held ?? { key, stamp: [0, 0] as const };
     return { ...version, value: { ...value, ...kind.move!(value, moving) } };
   });
   return [...others, ...own];
 }
 
-/**
- * Builds the transition that converts replicas' state to the new protocol when the mode is switched at time `at`.
- * `service` is already configured with the new mode.
- */
+/** Builds the conversion of replica state for a mode switch at time `at`. `service` already has the new mode. */
 export type ModeSwitch = (
   parts: FullEngineParts,
   service: ResolvedService,

@@ -15,7 +15,7 @@ export interface ServiceModel {
   readonly protocol: string;
   /** The first replica's configuration. The others differ only in initial state. */
   readonly config: object;
-  /** How long an acknowledged write may stay unsynced; 0 if it is synced first. */
+  /** How long an acknowledged write may stay unsynced to disk; 0 if writes are synced before they are acknowledged. */
   readonly syncInterval: Micros;
 }
 

@@ -55,7 +55,7 @@ export interface Money {
   /** Rupees in all accounts now. `atFirst` is the initial total. */
   readonly onAccounts: number;
   readonly atFirst: number;
-  /** Rupees debited for open payments and not yet credited. */
+  /** Rupees that unfinished payments have debited but not yet credited. */
   readonly onTheWay: number;
   /** Rupees debited by payments that credit no account in the scenario, such as card sales to shops. */
   readonly paidOut: number;
@@ -103,10 +103,7 @@ function upToDateLeader(
 const counts = (take: Posting | undefined): boolean =>
   take?.fate === 'done' || take?.fate === 'held';
 
-/**
- * True if a debit was applied and then refunded. An undone debit with amount 0 does not count: its undo arrived before
- * it did, so nothing was ever debited.
- */
+/** True if a debit was applied and then refunded. An amount of 0 means that the undo came first and nothing was taken. */
 const isReturned = (take: Posting | undefined): boolean =>
   take?.fate === 'undone' && take.amount !== 0;
 
@@ -122,8 +119,7 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // True if the payment sends money out of the simulated system, that is, if none of its steps credits an account
-      // in the scenario.
+      // True if the payment sends money out of the system: none of its steps credits an account in the scenario.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);
@@ -147,10 +143,7 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
     (service) => furthestReplica(replicas, service),
   );
 
-/**
- * Totals the money in the scenario's banks. Replicas may disagree, so `bankerOf` chooses which replica to read for each
- * bank, and `callerOf` does so for each payment service.
- */
+/** Totals the banks' money. `bankerOf` picks the replica to read for each bank, `callerOf` for each payment service. */
 export function moneyBy(
   scenario: Scenario,
   bankerOf: LedgerReplicaOf,

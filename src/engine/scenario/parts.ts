@@ -1,7 +1,4 @@
-/**
- * The components of the full simulation engine, with every protocol. plain-parts.ts has the Raft-only subset that the
- * app loads first.
- */
+/** The parts of the full engine, with every protocol. plain-parts.ts has the Raft-only subset that loads first. */
 import { Interception } from '../kernel/interception.ts';
 import { Streams } from '../kernel/streams.ts';
 import { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';

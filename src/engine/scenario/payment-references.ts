@@ -69,8 +69,7 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     );
     if (unknownCallee !== undefined)
       return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
-    // Reject a rate limit (`capacity`) on a bank that issues cards. A card terminal would mistake a request refused by
-    // that limit for a declined sale.
+    // Reject a rate limit (`capacity`) on a card issuer: a terminal would take a throttled request for a decline.
     const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
       .map(bankOf)

@@ -23,17 +23,11 @@ export interface PaymentTally {
   /** Payments that their clients still see as pending. */
   readonly pending: number;
   readonly paidLate: number;
-  /** Pending payments that were later refunded or never debited. */
+  /** The number of payments that were pending at first, and were later refunded or never debited. */
   readonly returnedLate: number;
-  /**
-   * When the payment coordinator last received a bank's final reply about a payment that its client saw as pending. 0
-   * if that has never happened.
-   */
+  /** When the coordinator last got a bank's final reply about a payment that its client saw as pending; 0 if never. */
   readonly lastKnownAt: Micros;
-  /**
-   * Counts of the payments that do not involve the failing `bank`, taken from the moment a call to that bank first
-   * timed out. Null if no bank has timed out.
-   */
+  /** Counts of payments not involving the failing `bank`, since a call to it first timed out. Null if no call has. */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })
     | null;
@@ -42,10 +36,7 @@ export interface PaymentTally {
 export interface PendingPaymentStatus {
   readonly checks: number;
   readonly nextAt: Micros | null;
-  /**
-   * The latest reply to a status check, and its time. `stage` is null if the payment switch (the service that routes
-   * payments between banks) did not know the payment.
-   */
+  /** The latest reply to a status check, and its time. `stage` is null if the service did not know the payment. */
   readonly last: { readonly stage: Stage | null; readonly at: Micros } | null;
   readonly told: string | null;
 }
@@ -62,20 +53,20 @@ export interface TrackedPayment extends Pick<
   /** Number of this client's earlier payments that are still pending. */
   readonly earlier: number;
   // The fields below are known to the simulator but not to the client.
-  /** The payment's stage at the payment switch; null if it has not arrived there. */
+  /**
+   * The payment's stage at the payment switch, the service that coordinates the banks. Null if it has not arrived
+   * there.
+   */
   readonly stage: Stage | null;
   readonly way: readonly ServiceCallHop[];
-  /**
-   * What the banks have recorded for this payment, such as its debit and its credit. Null if their ledgers cannot be
-   * read at the moment.
-   */
+  /** What the banks have recorded for this payment, such as its debit. Null while their ledgers cannot be read. */
   readonly posted: Posted | null;
-  /** When the payment switch next retries a bank; null if it is not waiting for one. */
-  readonly againAt: Micros | null;
   /**
-   * The time at which the payment switch (the service that coordinates the banks) learned the outcome. Null if it has
-   * not yet, or if it called no bank.
+   * When the service that coordinates the payment next retries its call to a bank. Null if it is not waiting for a
+   * bank.
    */
+  readonly againAt: Micros | null;
+  /** When the service that coordinates the banks learned the outcome. Null if it has not yet, or called no bank. */
   readonly knownAt: Micros | null;
 }
 
@@ -85,10 +76,7 @@ export interface BankView {
   readonly account: Key;
   /** How many calls from the payment switch (the service that coordinates transfers) this bank has not answered yet. */
   readonly calls: number;
-  /**
-   * The state of the circuit breaker that the payment switch (the service that routes payments) uses for calls to this
-   * bank. Null if the switch has no breaker or no leader.
-   */
+  /** The payment router's circuit breaker state for calls to this bank. Null if it has no breaker or no leader. */
   readonly breaker: AwaitedCalls['breaker'] | null;
 }
 
@@ -234,7 +222,10 @@ function signsOf(simulation: Simulation, banks: readonly BankView[]): PaymentsVi
   });
 }
 
-/** Builds the UI's view of interbank payments through the first payment switch; null if there is none. */
+/**
+ * Builds the UI's view of interbank payments. It covers the first service in the scenario that coordinates payments
+ * between banks (a payment switch). Null if there is no such service.
+ */
 export function paymentsViewOf(simulation: Simulation, flows: FlowQueries): PaymentsView | null {
   const { scenario, history, hands } = simulation;
   const [caller] = Object.entries(scenario.services).find(([, one]) => payersAt(one)[0]) ?? [];

@@ -1,4 +1,4 @@
-/** The components of a simulation. The app starts with only Raft's, and lazy-loads the rest when needed. */
+/** The components of a simulation. The app starts with only those that Raft needs, and lazy-loads the rest. */
 import type { KindOf } from '../datatypes/record.ts';
 import { allWallets } from '../datatypes/wallet/record.ts';
 import type { CallsFor } from '../kernel/calls.ts';
@@ -44,10 +44,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeSwitch;
   readonly policies: typeof policies;
-  /**
-   * `measuresIn` computes a run's metrics for a subset of its keys. `looksAt` reports whether each replica would serve
-   * a read.
-   */
+  /** `measuresIn` computes a run's metrics for some of its keys. `looksAt` tells if each replica would serve a read. */
   readonly partly: {
     readonly measuresIn: typeof measuresIn;
     readonly looksAt: typeof readStatusAt;
@@ -55,10 +52,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /**
-   * Null because the Raft-only engine has a single data type, the wallet, so it never has to refuse a request as
-   * unsupported.
-   */
+  /** Null because the Raft-only engine has only one data type, the wallet, so no request is ever unsupported. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

@@ -20,14 +20,11 @@ const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
   'answer',
 ]);
 
-/**
- * True if the intervention needs code that the small Raft-only engine lacks: membership changes, mode switches,
- * retransmission or message interception.
- */
+/** True if the intervention needs code that the small Raft-only engine lacks, such as for a mode switch. */
 export const interventionNeedsFullEngine = ({ kind }: Pick<Intervention, 'kind'>): boolean =>
   BEYOND_PLAIN.has(kind);
 
-/** Resolves a run's scenario if the run needs only the Raft-only engine; otherwise null. */
+/** Returns the run's resolved scenario if the small, Raft-only engine can simulate it. Otherwise returns null. */
 export function plainRaft(run: Run): Scenario | null {
   if (run.interventions.some(interventionNeedsFullEngine)) return null;
   const scenario = plainScenario(run);

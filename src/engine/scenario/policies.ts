@@ -35,10 +35,7 @@ export const policies = {
 
   Log: PolicyLog,
 
-  /**
-   * Returns a copy of the protocol `record` whose `powers` function, which says whether each replica can read and
-   * write, takes each replica's active policy rule into account.
-   */
+  /** Copies the protocol `record` so that `powers` (which replicas can read and write) obeys the active policy rules. */
   inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
     const { powers } = record;
     const rules = replicas.map(({ state }) => ruleOf(state));
@@ -70,10 +67,7 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
 export const fitsPolicy = (service: ServiceSettings, mode: Mode): boolean =>
   activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
-/**
- * Checks that each active policy rule of `service` can work in the consistency mode `mode`. `path` and `modePath`
- * locate the service and the mode in the scenario, for the error message.
- */
+/** Checks that each active policy rule of `service` can work in `mode`. The two paths are for the error message. */
 export function checkPolicyMode(
   service: ServiceSettings,
   path: string,

@@ -1,4 +1,7 @@
-/** Resolves each service's mode to a protocol and levels. Separate from the schema, so that it can load first. */
+/**
+ * Resolves each service's mode to a protocol and consistency levels. It is separate from the scenario schema so that it
+ * can load before the schema.
+ */
 import type { Micros } from '../model.ts';
 import { MODE_PRESETS, SERVICE_MODES } from '../protocol/modes.ts';
 import type { Levels, ModePreset } from '../protocol/record.ts';

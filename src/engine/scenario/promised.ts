@@ -42,10 +42,7 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
   );
 }
 
-/**
- * True if the run still uses `strategy` (a named group of settings) in full: no other setting or mode switch has
- * overridden any part of it.
- */
+/** True if no other setting or mode switch has overridden any part of `strategy` (a named group of settings). */
 function isInForce(played: Played, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;
@@ -93,16 +90,12 @@ const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
       !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
   );
 
-/**
- * True if the invariant `name` is no longer guaranteed for service `id`, because the run changed that service's
- * settings or mode from those in the original scenario `before`.
- */
+/** True if the run changed the settings or mode of service `id` so that invariant `name` is no longer guaranteed. */
 function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
-  // `isLogged` is true if the service always uses a replicated log. A log orders all changes, so changing the conflict
-  // resolution settings cannot then break an invariant.
+  // A replicated log orders all changes, so conflict resolution settings cannot break an invariant if `isLogged`.
   const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
   if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);
   if (name === 'not-below-zero')
@@ -117,10 +110,7 @@ const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
   'not-below-zero',
 ]);
 
-/**
- * True if any Raft replica's log has forked because of a forced failover (takeover). The takeover may have come from
- * the user, the scenario's timeline or a policy.
- */
+/** True if a forced failover (by the user, the scenario's timeline or a policy) has forked any Raft replica's log. */
 export const wasTakenOver = ({ replicas = [] }: Pick<Played, 'replicas'>): boolean =>
   replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
 

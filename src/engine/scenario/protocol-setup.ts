@@ -9,10 +9,7 @@ import type { Scenario } from './types.ts';
 
 const nothingRuns = (): number => 0;
 
-/**
- * Builds a protocol's configuration for a service. Pass the options `draw` and `kindOf` if the configuration will be
- * run. If it will only be validated, `kindOf` is enough.
- */
+/** Builds a protocol's configuration for a service. Running it needs `draw` and `kindOf`; validating, only `kindOf`. */
 export function protocolSetup(
   service: ResolvedService,
   { sites, hosts, clients }: Pick<Scenario, 'sites' | 'hosts' | 'clients'>,

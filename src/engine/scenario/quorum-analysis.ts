@@ -1,7 +1,4 @@
-/**
- * Analyses a Dynamo service without running it: quorum sizes, their overlap, and who can read and write under each
- * predefined partition.
- */
+/** Statically analyses a Dynamo service: quorum sizes, overlap, and who can read and write in each preset partition. */
 import type { Key } from '../model.ts';
 import { dynamoProtocol } from '../protocol/dynamo/dynamo.ts';
 import { requirement } from '../protocol/dynamo/levels.ts';
@@ -70,10 +67,7 @@ export interface QuorumAnalysis {
   readonly copies: readonly QuorumReplica[];
   readonly write: LevelRequirement;
   readonly read: LevelRequirement;
-  /**
-   * The minimum number of replicas that a write quorum and a read quorum have in common. It does not hold if a sloppy
-   * quorum uses fallback replicas.
-   */
+  /** The fewest replicas that a write quorum and a read quorum share, unless a sloppy quorum uses fallbacks. */
   readonly shared: number;
   /**
    * The number of replicas that a read and a write must have in common if both start in the same region. With LOCAL
@@ -85,7 +79,6 @@ export interface QuorumAnalysis {
   readonly cuts: readonly CutAbility[];
 }
 
-/** Analyses the quorums of service `id` for one key. */
 export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): QuorumAnalysis {
   const service = resolveService(id, scenario.services[id]!);
   const config = resolveDynamoConfig(

@@ -4,10 +4,7 @@ import type { Key, Micros } from '../model.ts';
 import { ruleOf } from '../protocol/policy/policy.ts';
 import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
 
-/**
- * Describes a replica that is able to serve a read now. `age` is the upper bound on staleness that its reply would
- * report, if it reports one.
- */
+/** A replica that can serve a read now. `age` is the staleness bound that its reply would report, if any. */
 export interface ReplicaReadStatus {
   readonly age?: Micros;
 }
@@ -22,17 +19,13 @@ interface LiveQueries {
   readonly steady: (slot: Slot) => Micros;
 }
 
-/**
- * Returns a function that predicts how a given replica would answer a read of `key` right now. That function returns
- * null if the replica would refuse the read.
- */
+/** Returns a function that predicts how a replica would answer a read of `key` now (null if it would refuse). */
 export function readStatusAt(
   { record, ground: setup }: ActiveProtocol,
   key: Key,
   { reachedFrom, steady }: LiveQueries,
 ): (replica: ReplicaView) => ReplicaReadStatus | null {
-  // Cache the result by the set of reachable replicas, because all replicas on one side of a partition reach the same
-  // set.
+  // Cache the result by the set of reachable replicas, which is the same for all replicas on one side of a partition.
   const known = new Map<string, readonly boolean[]>();
   const canReadAmong = (reached: readonly ReplicaView[]): readonly boolean[] => {
     const ids = reached.map(({ id }) => id);

@@ -31,10 +31,7 @@ export interface Conflict {
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
-  /**
-   * The amount by which this conflict makes the total of the acknowledged payments differ from the total actually
-   * debited.
-   */
+  /** This conflict's share of the difference between the acknowledged payments and the total actually debited. */
   readonly rupees: number;
   /** For an overdraft (kind `below-zero`): the balance before the payments that caused it. */
   readonly from?: number;
@@ -46,14 +43,11 @@ export interface Reconciliation {
   readonly conflicts: readonly Conflict[];
   /** Total of the acknowledged payments, in rupees. */
   readonly told: number;
-  /**
-   * The part of the total debits that the accounts' balances covered, in rupees. Amounts by which accounts were
-   * overdrawn are excluded.
-   */
+  /** The part of the total debits, in rupees, that the accounts' balances covered, i.e. excluding overdrafts. */
   readonly covered: number;
 }
 
-/** A payment accepted this shortly before a batch may slip to the next batch without counting as late. */
+/** If a payment is accepted within this time before a batch, it may go into the next batch without counting as late. */
 const BATCH_GRACE: Micros = 1_000_000;
 
 export function paymentAmountOf({ op }: OperationRecord): number {

@@ -45,7 +45,6 @@ export function resolveIntervention(
   }
 }
 
-/** Finds a service's index and hosts, and checks that the `named` hosts are among them. */
 function serviceWith({ services }: Scenario, id: string, named: readonly string[] = []) {
   const all = services[id]?.hosts;
   if (!all) throw new UnknownName(id);

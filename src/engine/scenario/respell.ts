@@ -19,10 +19,7 @@ import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
-/**
- * Maps the name of a field that refers to an id to a lookup function. Given an id as the user typed it, the function
- * returns the spelling with which it was declared.
- */
+/** For each field that refers to an id, a function that maps the id as typed to the spelling in its declaration. */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
 
 const idsOf = (list: unknown): string[] =>

@@ -13,17 +13,11 @@ interface Played {
   readonly scenario: Scenario;
   /** The scenario's timeline and the user's interventions. */
   readonly acts: readonly Intervention[];
-  /**
-   * The resolved settings of each service. A service that switched mode during the run appears once for each of its
-   * modes.
-   */
+  /** The resolved settings of each service. A service that switched mode during the run appears once per mode. */
   readonly services: readonly ResolvedService[];
 }
 
-/**
- * Returns a predicate that tells whether the engine bug fix called `name` changes the behaviour of any service in a
- * run.
- */
+/** Returns a predicate: does the engine bug fix called `name` change the behaviour of any service in a run? */
 const corrected =
   (name: string) =>
   ({ scenario, services }: Played): boolean =>
@@ -76,22 +70,13 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
   return [...asked].some(([key, most]) => most > GUARANTEED_ENTRIES && isSized(kindOf(key)));
 }
 
-/**
- * The changes in behaviour between engine revisions. `since` is the first revision that has the change, and `meets`
- * tests whether the change affects a given run.
- */
+/** Behaviour changes between engine revisions. `since` is the first to have one; `meets` tests if it affects a run. */
 const DIFFERENCES = {
-  /**
-   * Changed in engine revision 2: moving a client to another host (`move`) also relocates the client to that host's
-   * site.
-   */
+  /** Since engine revision 2, moving a client to another host (`move`) also relocates it to that host's site. */
   'moved-phones': { since: 2, meets: ({ acts }) => acts.some(({ kind }) => kind === 'move') },
   /** Since revision 3, a coordinator that queries only some replicas picks those with the lowest measured RTT. */
   'nearest-copies': { since: 3, meets: corrected('nearest-copies') },
-  /**
-   * Since engine revision 3, a stored hint never expires. The hint window only stops new hints from being stored for a
-   * replica that has been down longer than that.
-   */
+  /** Since revision 3, stored hints never expire; the hint window only stops new hints for a long-absent replica. */
   'kept-notes': { since: 3, meets: corrected('kept-notes') },
   /** Since revision 3, read repair is blocking in the modes that specify it, unless the service overrides that. */
   'repair-first': {
@@ -120,24 +105,16 @@ const DIFFERENCES = {
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /**
-   * Changed in engine revision 4: when a run uses the real systems' defaults, Dynamo delivers hints only on a timer,
-   * rather than as soon as their replica is back.
-   */
+  /** Since revision 4, with the real systems' defaults, Dynamo sends hints on a timer, not when their replica returns. */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
   /** Since revision 3, a Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
     since: 3,
     meets: (played) => logged(played).length > 0 && hasDisks(played),
   },
-  /**
-   * Since engine revision 5, the coordinator writes a CRDT change to its own disk before sending it to other replicas.
-   */
+  /** Since engine revision 5, a coordinator writes a CRDT change to its disk before sending it to other replicas. */
   'disk-first': { since: 5, meets: (played) => merging(played).length > 0 && hasDisks(played) },
-  /**
-   * Since engine revision 5, a CRDT change is attributed to the replica that made it, even when timestamps come from
-   * clients. `meets` tells whether a run is affected by this difference.
-   */
+  /** Since revision 5, a CRDT change is attributed to the replica that made it, even if clients set the timestamps. */
   'merged-by-replica': {
     since: 5,
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
@@ -159,15 +136,9 @@ const DIFFERENCES = {
   'two-phase-funds': { since: 5, meets: hasKeys(({ kind }) => kind === 'two-phase') },
   /** Since engine revision 5, a half-open circuit breaker admits no other request until its trial request has ended. */
   'one-trial': { since: 5, meets: corrected('one-trial') },
-  /**
-   * Since engine revision 5, a run that uses the real systems' defaults (`asShipped`) makes Raft behave like etcd: it
-   * has etcd's sticky leader, disk stalls and request timeout.
-   */
+  /** Since engine revision 5, `asShipped` runs give Raft etcd's sticky leader, disk stalls and request timeout. */
   'like-etcd': { since: 5, meets: corrected('like-etcd') },
-  /**
-   * Since engine revision 5, under the real systems' defaults (`asShipped`), a Dynamo coordinator timestamps a write
-   * with its unadjusted clock reading.
-   */
+  /** Since engine revision 5, with real-world defaults (`asShipped`), Dynamo stamps writes with the raw clock time. */
   'bare-clock': { since: 5, meets: corrected('bare-clock') },
 } as const satisfies Record<
   string,

@@ -36,8 +36,7 @@ export function domainOfRun({
     };
   };
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
-    // A double booking is two changes made from the same version. Check for it only in registers, because a CRDT
-    // legitimately keeps both changes.
+    // Check only registers for double bookings (two changes from one version), since a CRDT rightly keeps both.
     doubleBooking: where(isRegisterAt),
     // Check overselling only on keys that hold their own balance (registers and CRDTs). Keys for multi-step payments
     // and orders spend a balance that another service holds.

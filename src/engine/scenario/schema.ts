@@ -329,10 +329,7 @@ export function scenarioProblems(data: unknown): readonly Problem[] {
   return strategy ? [strategy.problem] : found;
 }
 
-/**
- * Returns `data` as a scenario if it has the right structure, even if some field values are invalid. Returns null if
- * the structure is wrong.
- */
+/** Returns `data` as a scenario if its structure is right, even if some field values are invalid. Otherwise null. */
 export function unfinishedScenario(data: unknown): Scenario | null {
   const { value, isBuilt } = judgeShape(scenarioSchema, data);
   return isBuilt ? (value as Scenario) : null;

@@ -16,7 +16,7 @@ import { resolveServices } from './presets.ts';
 import type { KeySettings, Scenario } from './types.ts';
 import { kindsOf } from './built-in-kinds.ts';
 
-/** The units allowed for each data type. Other types have no unit. */
+/** The units allowed for each data type. Types that are not listed have no unit. */
 const UNITS_OF: Partial<Record<KindName, readonly ValueUnit[]>> = {
   board: ['minutes', 'platform'],
   counter: ['likes', 'seats', 'pieces'],

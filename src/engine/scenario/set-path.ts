@@ -5,7 +5,7 @@
 export type SetWhat = 'loss' | 'extra' | 'disk' | 'rate';
 export interface SetTarget {
   readonly what: SetWhat;
-  /** The link's id, or the host's id for `disk`. Empty for `rate`. */
+  /** The id of the link to change, or of the host if `what` is `disk`. Empty if `what` is `rate`. */
   readonly id: string;
 }
 

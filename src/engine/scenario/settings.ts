@@ -17,10 +17,7 @@ import { parseChosen } from './schema.ts';
 import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from './strategies.ts';
 import type { Run, Scenario, Setting } from './types.ts';
 
-/**
- * Returns a validated copy of the scenario as the run executes it: with settings applied, background clients generated
- * and disabled timeline entries removed.
- */
+/** The validated scenario as it runs: settings applied, background clients generated, disabled timeline entries gone. */
 export function resolveScenario(run: Run): Parsed<Scenario> {
   const scenario = writtenScenario(run);
   if (!scenario.ok) return scenario;
@@ -29,10 +26,7 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
   return checkRunReferences(run, expanded) ?? passed(expanded);
 }
 
-/**
- * Returns the run's scenario in the form in which it would be saved to a file. Disabled timeline entries are still
- * present, and the background clients have not been generated yet.
- */
+/** The run's scenario as a file would hold it: with disabled timeline entries, and no generated background clients. */
 export function writtenScenario(run: Run): Parsed<Scenario> {
   const explicit = scenarioWithSettings(run, isAsShipped(run));
   return explicit.ok && isAsShipped(run)
@@ -40,10 +34,7 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/**
- * Lists the settings that the run sets explicitly. They keep their values when the `asShipped` option applies the
- * defaults of real systems, such as Cassandra.
- */
+/** The settings that the run sets explicitly. They are kept when `asShipped` applies the real systems' defaults. */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];
@@ -96,10 +87,7 @@ export function withPlainTimes(run: Run): Run {
   return { ...run, settings };
 }
 
-/**
- * Returns the index of the entry in `run.settings` that makes the scenario invalid, or null if the scenario is valid
- * with all of them applied.
- */
+/** The index of the entry in `run.settings` that makes the scenario invalid, or null if it is valid with them all. */
 export function unfitSetting(run: Run): number | null {
   const fits = (count: number): boolean =>
     writtenScenario({ ...run, settings: run.settings.slice(0, count) }).ok;

@@ -8,10 +8,7 @@ import { protocolNamed } from './plain-parts.ts';
 import { resolveServiceInMode } from './presets.ts';
 import type { Mode, Scenario } from './types.ts';
 
-/**
- * The settling time assumes that one election or repair needs this many disk syncs in a row. Each sync is assumed to be
- * slow: at the `SLOW` quantile of disk latency.
- */
+/** Assume that one election or repair needs this many disk syncs in a row, each at the `SLOW` quantile of latency. */
 const SYNCS = 4;
 const SLOW = 0.999;
 

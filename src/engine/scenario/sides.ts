@@ -77,7 +77,7 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   return [...members.values()].map((hosts) => ({ name: nameOf(scenario, hosts), hosts }));
 }
 
-/** Sites without hosts whose clients can no longer reach their host. */
+/** Returns the sites that have no host of their own and where the cut separates a client from its host. */
 export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
   const component = componentsOf(scenario, new Set(cut));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
@@ -98,13 +98,10 @@ export interface NamedPeriod extends Pick<Period, 'since' | 'until' | 'byPlace'>
   readonly sides: readonly NamedSide[];
 }
 
-/**
- * Caches the sides of each partition. The key is the partition's array of cut links; all clones of a run share that
- * array, so they share the cache entry too.
- */
+/** Caches each partition's sides by its array of cut links. Clones of a run share that array, and so the entry. */
 const named = new WeakMap<Period['cut'], readonly (Side & { readonly id: number })[]>();
 
-/** The sides with hosts, in host order, followed by those with only clients. */
+/** Returns the partition's sides: first those with hosts, in host order, then those with only clients. */
 function sidesWithIds(scenario: Scenario, fibres: Period['cut']): (Side & { id: number })[] {
   const cut = fibres.map((fibre) => scenario.fibres[fibre]!.id);
   const component = componentsOf(scenario, new Set(cut));

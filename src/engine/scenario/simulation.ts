@@ -44,7 +44,7 @@ export interface Faults {
   readonly hosts: Readonly<Record<string, HostFault>>;
   /** Maps each moved client to its current host. */
   readonly moved: Readonly<Record<string, string>>;
-  /** Undefined until an intervention targets an individual message. */
+  /** The faults that target individual messages. Undefined until the first such intervention. */
   readonly messages?: MessageFaults;
 }
 
@@ -78,10 +78,7 @@ export interface HostFault {
 export interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
-  /**
-   * `rate` is the number of requests per second that the admission queue lets through, or 0 for no limit. `waiting` is
-   * the number of requests in that queue.
-   */
+  /** The admission queue lets `rate` requests per second through (0 for no limit) and now holds `waiting` requests. */
   readonly rate: number;
   readonly waiting: number;
   readonly waitingClients: readonly ClientId[];
@@ -104,7 +101,10 @@ export interface Simulation {
   nextAt(): Micros;
   /** Schedules an intervention for a future time. Returns null, or the reason for rejecting it. */
   intervene(intervention: Intervention): InterventionRefusal | null;
-  /** Schedules a recorded intervention, even if it has no effect in this mode. Throws if it is past or invalid. */
+  /**
+   * Schedules a recorded intervention, even if it has no effect in this mode. Throws if it is invalid or its time has
+   * passed.
+   */
   replay(intervention: Intervention): void;
   clone(): Simulation;
   traceHash(): string;
@@ -125,10 +125,7 @@ export interface Simulation {
   readonly policyChanges: readonly PolicyChange[];
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
-  /**
-   * Returns the run's metrics. If `part` is given, they cover only that subset of keys, except that message counts,
-   * samples and convergence still cover the whole run.
-   */
+  /** The run's metrics. `part` limits them to some keys, except for message counts, samples and convergence. */
   measures(part?: KeySubset): PartMeasures;
   session(client: ClientId): SessionStatus;
 
@@ -148,7 +145,9 @@ export interface Simulation {
   looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** The newest value that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;
-  /** True if built with the full engine rather than the Raft-only one. Switching a service's mode requires it. */
+  /**
+   * True if built with the full engine rather than the Raft-only one. Only the full engine can switch a service's mode.
+   */
   readonly whole: boolean;
   mode(service: string): Mode;
   keepers(service: string, key: Key): readonly string[];

@@ -1,13 +1,10 @@
-/** A request that was never sent because its client was still waiting for an earlier reply. */
+/** Finds the requests that were never sent because their client was still waiting for an earlier reply. */
 import type { Simulation } from './simulation.ts';
 import type { Intervention } from './types.ts';
 
 export type Skipped = Extract<Intervention, { kind: 'invoke' }>;
 
-/**
- * The scripted and user requests so far that were never sent, because their client was still waiting for an earlier
- * reply. They are in time order.
- */
+/** Lists, in time order, the scripted and user requests that went unsent because their client still awaited a reply. */
 export function skippedIn({ scenario, run, hands, now }: Simulation): readonly Skipped[] {
   const sent = new Map<string, number>();
   for (const { client, invokedAt } of hands) {

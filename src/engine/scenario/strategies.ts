@@ -30,10 +30,7 @@ export function settingsOfStrategy(
       });
 }
 
-/**
- * A run's settings can assign a client to another service. This removes the timeline's `move` entries that would then
- * send that client to a host outside its new service.
- */
+/** If a run's settings put a client in another service, removes its scripted moves to hosts outside that service. */
 export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
@@ -55,7 +52,10 @@ function withoutStrategies(scenario: Scenario): Scenario {
   return { ...rest, ...(remaining && { invariants: remaining }) };
 }
 
-/** Reports the first strategy setting that would make the scenario invalid, before any user selects it. */
+/**
+ * Reports the first setting of any strategy that would make the scenario invalid, so that the error shows before a user
+ * selects that strategy.
+ */
 export function checkStrategies(
   scenario: Scenario,
   validate: (scenario: unknown) => Parsed<unknown>,

@@ -1,7 +1,4 @@
-/**
- * Run = scenario + mode + settings + seed + interventions + engineRevision, all plain JSON. The valibot schema in
- * schema.ts validates these types and must match them.
- */
+/** Types for a run (scenario, mode, settings, seed, interventions, engine revision), all JSON. schema.ts must match. */
 import type { LatencySpec } from '../validation/latency.ts';
 import type { ConsistencyLevelName } from '../validation/level.ts';
 import type { InvariantName } from '../measure/invariants.ts';
@@ -17,10 +14,7 @@ export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 /** Incremented whenever an engine change alters the outcome of an existing run. See revisions.ts. */
 export const ENGINE_REVISION = 5;
 
-/**
- * The kinds of message that can be given their own latency. If `copy-reply` (a replication acknowledgement) has none,
- * it uses the latency of `answer` messages.
- */
+/** The kinds of message that can have their own latency. `copy-reply` (a replication ack) defaults to `answer`'s. */
 export type LatencyClass =
   | MessageClass
   | 'vote-reply'
@@ -29,10 +23,7 @@ export type LatencyClass =
   | 'copy-reply';
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
-/**
- * The end-to-end latency between two sites, used instead of the sum of the link latencies along the route. It is scaled
- * up if a cut link forces a longer route.
- */
+/** End-to-end latency between two sites, replacing the sum over their links. It scales up if a cut forces a detour. */
 export interface PathLatency {
   from: string;
   to: string;
@@ -50,7 +41,6 @@ export interface Site {
 
 export interface Fibre {
   id: string;
-  /** The ids of the sites at the link's two ends, `a` and `b`. */
   a: string;
   b: string;
   /** One-way latency in both directions. Routing uses only this value. */
@@ -115,15 +105,12 @@ export interface ServiceSettings extends ProtocolSettings {
 
 /** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
 export interface Checks {
-  /**
-   * The delay before the first status poll for a pending payment. `pause` is the delay between the first poll and the
-   * second.
-   */
+  /** The delay before a pending payment's first status poll. `pause` is the delay from that poll to the second. */
   first: Micros;
   pause: Micros;
   /** The factor by which the pause between two status polls grows after each poll. */
   growth: number;
-  /** Maximum number of polls per payment. */
+  /** Maximum number of times that a client polls for the status of one pending payment. */
   most: number;
 }
 
@@ -177,17 +164,11 @@ export interface Workload {
   /** Payments are uniform whole rupees in [payMin, payMax]. */
   payMin: number;
   payMax: number;
-  /**
-   * If true, each write is blind: it sets the balance to a random amount, instead of subtracting that amount from the
-   * balance.
-   */
+  /** If true, each write is blind: it sets the balance to a random amount instead of subtracting that amount. */
   blind?: boolean;
   /** If true, a blind write stores its send time in whole milliseconds instead of an amount. */
   writesTime?: boolean;
-  /**
-   * The fraction (0..1) of blind writes that delete the key's value instead of setting it. Reads then find no value
-   * until the key is written again.
-   */
+  /** The fraction (0..1) of blind writes that delete the key's value instead of setting it. */
   removeShare?: number;
   /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   change?: 'pay' | 'add';
@@ -259,10 +240,7 @@ export interface Scenario {
   timeline: TimelineEntry[];
   /** Invariants to check, each with the modes or strategies that guarantee it. */
   invariants?: ScenarioInvariant[];
-  /**
-   * Named sets of setting overrides. A run selects one with its `strategy` setting. The overrides are applied first,
-   * and the run's mode afterwards.
-   */
+  /** Named sets of setting overrides. A run's `strategy` setting selects one, which is applied before the run's mode. */
   strategies?: Record<string, Setting[]>;
   /** The service and key that the UI displays. Defaults to the first user-driven client's, else the first key. */
   shown?: ScenarioFocus;
@@ -311,10 +289,7 @@ export type Intervention =
       at: Micros;
       pairs: [from: string, to: string][];
     }
-  /**
-   * A paused host keeps its state but handles nothing. Its timers, finished disk syncs and up to 4,096 messages wait
-   * until `resume`.
-   */
+  /** A paused host keeps its state, but its timers, finished disk syncs and up to 4,096 messages wait for `resume`. */
   | { kind: 'pause' | 'resume'; at: Micros; host: string }
   /** Sets the host's clock, used for timestamps, to true time plus `offset` microseconds. */
   | { kind: 'skew'; at: Micros; host: string; offset: Micros }
@@ -342,20 +317,14 @@ export type Intervention =
       hosts?: string[];
       delay?: Micros;
     }
-  /**
-   * Asks the leader to transfer leadership to `host`, with `hosts` as the new voters. No write is lost. Dynamo ignores
-   * it.
-   */
+  /** Asks the leader to hand over to `host`, with `hosts` as the new voters. No write is lost. Dynamo ignores this. */
   | { kind: 'transfer'; at: Micros; service: string; host: string; hosts?: string[] }
   /**
    * Switches the service's mode. Each replica converts its own state independently, on recovery if it is down or
    * paused. Pending reads fail; other pending operations get an unknown outcome.
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
-  /**
-   * Lets the user fake a reply: the client's next request is rejected or, with `tells`, its next read returns that
-   * value.
-   */
+  /** Fakes a reply: the client's next request is rejected or, with `tells`, its next read returns that value. */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
    * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message is not in
@@ -401,10 +370,7 @@ export type ClientRequest =
 
 export interface Run {
   scenario: string | Scenario;
-  /**
-   * The mode (such as CP or AP) of every service that allows its mode to be switched. If undefined, each service keeps
-   * the mode that the scenario gives it.
-   */
+  /** The mode (e.g. CP or AP) of every service whose mode can be switched. If undefined, the scenario's modes apply. */
   mode?: Mode;
   /**
    * `--set path=value` overrides, applied in order after `mode`. Two paths are not scenario fields: `strategy`,

@@ -24,8 +24,7 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // The first client deposits money. If a bug runs a declined payment a second time, the deposits let it succeed,
-    // which makes the bug detectable.
+    // The first client deposits money, so that a declined payment which a bug reruns can succeed and be detected.
     const workload = {
       ...drawn,
       keys,
@@ -50,10 +49,7 @@ export function withBlocks(
   return dice.chance(50) ? withLosses(drawn, dice.between(5, 30) / 100) : drawn;
 }
 
-/**
- * Makes every link lose the fraction `share` of its messages. This disrupts voting, which the other random faults
- * rarely do, because a round of votes takes only milliseconds.
- */
+/** Makes each link lose `share` of its messages. Other faults rarely disrupt a vote, which takes only milliseconds. */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(
     ({ id }) => ({ kind: 'set', at: 1, path: `fibres.${id}.loss`, value: share }) as const,

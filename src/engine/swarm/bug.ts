@@ -16,10 +16,7 @@ export interface Bug {
   readonly profile: Profile;
 }
 
-/**
- * Changes to the random-run `Profile` that help to expose an injected bug. `modes` cannot be overridden, because it
- * follows from the protocol that has the bug.
- */
+/** `Profile` changes that help random runs expose an injected bug. `modes` is fixed by the bug's protocol. */
 export type BugProfileOverrides = Omit<Partial<Profile>, 'modes'>;
 
 /** Disk latency (µs) high enough to make a crash between a reply and its sync likely. */

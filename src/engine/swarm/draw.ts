@@ -56,8 +56,7 @@ const KEYS = ['red', 'green', 'blue'];
 const BALANCE = 1_000_000;
 
 function drawSites(size: number): Site[] {
-  // Positions for the sites, roughly on a circle and computed without trigonometry: first the four compass points, then
-  // the diagonals.
+  // Places the sites roughly on a circle without trigonometry: first the four compass points, then the diagonals.
   const around = [
     [0, 1],
     [1, 0],
@@ -73,10 +72,7 @@ function drawSites(size: number): Site[] {
   });
 }
 
-/**
- * Picks a random link latency. The range is low enough that even a round trip across three links is shorter than any
- * election timeout.
- */
+/** Picks a random link latency, low enough that a round trip across three links is shorter than any election timeout. */
 function drawLatency(dice: Dice): LatencySpec {
   const min = dice.between(1, 10) * MS;
   if (dice.chance(25)) return { kind: 'exponential', min, mean: 2 * MS };
@@ -112,8 +108,7 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Clock drift is added only to Raft runs, where it tests leader leases. In Dynamo runs it would test nothing, and
-  // some property checks would have to be skipped.
+  // Only Raft runs get clock drift, to test leader leases. In Dynamo runs it would only disable some property checks.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -153,8 +148,7 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The minimum gap between a client's requests. The client's deadline is set just below this gap, so the gap is long
-  // enough for any reply in a healthy system.
+  // The minimum gap between a client's requests. Its deadline is just below this, so the gap must allow for a reply.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -239,10 +233,7 @@ function serviceOf(
   };
 }
 
-/**
- * The CRDT type of each of the three keys. The clients' workloads update the counter, and scripted requests edit the
- * set and the text.
- */
+/** The CRDT type of each key. The clients' workloads update the counter; scripted requests edit the set and text. */
 const MERGING = { red: 'counter', green: 'set', blue: 'text' } as const;
 
 function merged(scenario: Scenario, dice: Dice): Scenario {

@@ -35,10 +35,7 @@ function drawCrash(dice: Dice, { hosts }: Breakable, at: number): Intervention[]
   ]);
 }
 
-/**
- * Randomly returns either a fault of this kind or a repair of one, so that faults keep coming and going throughout the
- * run.
- */
+/** Randomly returns a fault of this kind or a repair of one, so that faults come and go throughout the run. */
 function drawFault(
   dice: Dice,
   { fibres, hosts }: Breakable,
@@ -79,8 +76,7 @@ export function drawFaults(
   profile: Profile,
   end: number,
 ): Intervention[] {
-  // Give each kind of fault a 40% chance of being left out of this run. If every run had every kind, the faults would
-  // mask each other's effects.
+  // Leave out each kind of fault with a 40% chance. If all kinds always occurred, they would mask each other.
   const usual = Object.entries(DEFAULT_FAULT_WEIGHTS).map(([kind, often]) => [
     kind,
     dice.chance(40) ? 0 : often,
@@ -157,7 +153,7 @@ const OPERATIONS = 22;
 const BETWEEN: readonly MessageName['class'][] = ['request', 'copy', 'answer', 'repair', 'vote'];
 const OF_CLIENTS: readonly MessageName['class'][] = ['request', 'answer'];
 
-/** Draws `times` faults that drop, duplicate or temporarily hold individual messages. */
+/** Randomly generates `times` faults that drop, duplicate or temporarily hold individual messages. */
 export function drawMessageFaults(
   dice: Dice,
   hosts: readonly string[],

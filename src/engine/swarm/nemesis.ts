@@ -30,10 +30,7 @@ function partition(dice: Dice, hosts: readonly string[], at: Micros): Interventi
   return pairs.length === 0 ? [healed] : [healed, { kind: 'block', at, pairs }];
 }
 
-/**
- * Adds a new random partition to the run's timeline after each election, and whenever the time `patience` passes
- * without an election. Adds none after the time `end`.
- */
+/** Until `end`, adds a random partition after each election, and whenever `patience` elapses without an election. */
 export function withNemesis(
   run: Run & { readonly scenario: Scenario },
   dice: Dice,

@@ -6,10 +6,7 @@ import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
-/**
- * How often each kind of fault is chosen in a random run, relative to the other kinds. Each kind is repaired about as
- * often as it is injected.
- */
+/** The relative frequency of each kind of fault in a random run. Repairs are about as frequent as their faults. */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
   | 'cut'
@@ -52,35 +49,23 @@ export interface Profile {
   readonly changes: Micros | null;
   /** If true, each new membership omits at most one host, as in a rolling replacement. */
   readonly rolling: boolean;
-  /**
-   * If not 0, the hosts are split into a new partition at every election, and also whenever this many microseconds pass
-   * without an election.
-   */
+  /** If not 0, the hosts are repartitioned at every election, and whenever this many µs pass without an election. */
   readonly nemesis: Micros;
-  /** Number of mode switches; null = random. */
+  /** The number of mode switches in a random run. If null, the number is drawn at random. */
   readonly switches: number | null;
   /** Number of individual messages to drop, hold or duplicate. */
   readonly touches: number;
   /** Mean microseconds between Raft leadership transfers; 0 = never. */
   readonly transfers: Micros;
-  /** Maximum disk latency in microseconds; null = random. */
+  /** The maximum disk latency in a random run, in microseconds. If null, the maximum is itself drawn at random. */
   readonly disk: Micros | null;
-  /**
-   * If set, each crash takes down a single host, which restarts within this many microseconds. If null, crashes and
-   * restarts are drawn at random.
-   */
+  /** If set, each crash takes down one host, which restarts within this many µs. If null, crashes are fully random. */
   readonly downtime: Micros | null;
   /** Number of sites, each with one replica; null = random. */
   readonly places: number | null;
-  /**
-   * If true, clients stop sending once the faults are repaired, so that new writes cannot hide a write that a replica
-   * missed. If null, this is chosen at random.
-   */
+  /** If true, clients stop once the faults are repaired, so new writes cannot hide a missed one. Null means random. */
   readonly stops: boolean | null;
-  /**
-   * The time in microseconds before the first fault. The next field, `pace`, is the mean time between faults, or null
-   * to choose that at random.
-   */
+  /** Microseconds before the first fault. `pace` is the mean time between faults, or null to choose it at random. */
   readonly calm: Micros;
   readonly pace: Micros | null;
 }
@@ -103,8 +88,7 @@ export const DEFAULT_PROFILE: Profile = {
   rolling: false,
   nemesis: 0,
   switches: null,
-  // By default no individual message is dropped, held or duplicated, so that existing seeds keep producing the same
-  // runs.
+  // By default no single message is dropped, held or duplicated, so that existing seeds keep producing the same runs.
   touches: 0,
   transfers: 0,
   disk: null,

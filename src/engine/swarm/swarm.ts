@@ -49,7 +49,7 @@ function observeRun(run: SwarmRun): SwarmObservation {
   return { simulation, invariants, broken };
 }
 
-/** Resolution of the violation time, in microseconds. */
+/** The precision, in microseconds, to which the time of a violation is located. */
 const STEP = 20_000;
 
 export interface SwarmViolation {
@@ -78,7 +78,10 @@ export function trySeed(seed: number, profile: Profile, only?: string): SwarmFai
 
 const TRIES = 200;
 
-/** Shrinks a failing run by removing ever smaller groups of faults, as long as it still fails no later than before. */
+/**
+ * Shrinks a failing run by removing ever smaller groups of faults. A removal is kept if the run still fails, and no
+ * later than it did before.
+ */
 export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   const { promise, run, kind } = failure;
   const { at: brokenAt } = locateViolation(failure);

@@ -1,4 +1,4 @@
-/** For an old saved scenario with no `system` field, finds the most similar built-in case study and reuses its parts. */
+/** For an old saved scenario with no `system` field, reuses the parts of the most similar built-in case study. */
 import { MODES } from '../protocol/modes.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
@@ -25,10 +25,7 @@ function distance(a: Scenario, b: Scenario): number {
   return 2 * new Set(ids).size - ids.length;
 }
 
-/**
- * Copies the strategies (named sets of settings) of the case study `known` into `scenario`, skipping those that are not
- * valid for that scenario.
- */
+/** Copies into `scenario` those strategies (named sets of settings) of the case study `known` that are valid for it. */
 function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   const plain = runOf({ ...known, scenario }, {}, 1);
   const fitting = Object.entries(known.scenario.strategies ?? {}).filter(
@@ -55,8 +52,7 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // The scenario may have services that its case study does not know. Add a view for each of them, so that the user can
-  // display it.
+  // Add a view for each service that the case study does not know, so that the user can display it.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

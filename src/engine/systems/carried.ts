@@ -19,10 +19,7 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/**
- * Reassembles the contents of a case study file from its scenario and its remaining fields (`rest`). The result is not
- * validated.
- */
+/** Reassembles a case study file's contents from its scenario and other fields (`rest`), without validating them. */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
@@ -31,10 +28,7 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
 }
 
-/**
- * Given a validation problem in a case study, returns the path of the whole item (such as a demo or a metric) in which
- * the problem lies.
- */
+/** Returns the path of the whole case study item (such as a demo or a metric) that has this validation problem. */
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
@@ -58,10 +52,7 @@ export interface Carried {
   readonly record: SystemRecord;
   /** Name of the built-in case study whose text is used if the record has none of its own. */
   readonly builtIn?: string;
-  /**
-   * Names of the case study's fields that lost an item because the item referred to something that the scenario does
-   * not have.
-   */
+  /** Names of the case study's fields from which an item was dropped for referring to something the scenario lacks. */
   readonly reduced: readonly string[];
 }
 
@@ -74,10 +65,7 @@ export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   return parsed.ok ? parsed.value : scenario;
 }
 
-/**
- * Returns the case study that a scenario belongs to, as stored in its `system` field: either the name of a built-in
- * one, or an inline definition that omits the scenario itself.
- */
+/** Returns a scenario's case study (its `system` field): a built-in name, or an inline definition without a scenario. */
 export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   const base = withoutVariant(scenario);
   return typeof base === 'string' ? base : base.system;
@@ -91,17 +79,11 @@ export interface CarriedSystemReport {
   readonly carried: Carried | undefined;
   /** The first problem that caused part or all of the case study to be dropped. */
   readonly problem: Problem | undefined;
-  /**
-   * Paths of the invalid parts that were dropped from the case study, such as `tries.ID` for one demo. Empty if the
-   * case study was dropped as a whole.
-   */
+  /** Paths of the invalid parts dropped from the case study, such as `tries.ID`. Empty if all of it was dropped. */
   readonly omitted: readonly string[];
 }
 
-/**
- * Turns the path of a list item into a name such as `field.id`. The item's id is preferred to its index, because
- * indexes shift when invalid items are dropped from the list.
- */
+/** Names a list item as `field.id`. It prefers the id to the index, as indexes shift when invalid items are dropped. */
 function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;
   const list = rest[field];
@@ -128,10 +110,7 @@ function baseProblem({ system }: Scenario): Problem | undefined {
   return typeof parsed.value.system === 'string' ? baseProblem(parsed.value) : undefined;
 }
 
-/**
- * Returns the case study that a scenario names or embeds, like `systemOf`. Also reports which invalid parts of it were
- * dropped, and why.
- */
+/** Like `systemOf`, returns a scenario's case study, but also reports which invalid parts were dropped, and why. */
 export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;

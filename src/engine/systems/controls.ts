@@ -45,10 +45,7 @@ export interface Controls extends ViewControls {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
-    /**
-     * The simulated time at which the comparison table's cells are measured. Clicking a cell opens its run at this
-     * time. The default is the end of the run.
-     */
+    /** The simulated time at which the comparison table's cells are measured and opened. Default: the run's end. */
     readonly at?: Micros;
   };
 }
@@ -60,7 +57,7 @@ export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow
   ...(related.length > 0 && { related }),
 });
 
-/** A slider that is `off`, or `on` with these settings. */
+/** A slider with two steps: `off`, which changes nothing, and `on`, which applies `settings`. */
 export const toggle = (id: string, settings: readonly Setting[]): Slider => ({
   id,
   steps: [

@@ -17,7 +17,6 @@ import { UPI } from './upi/index.ts';
 /** A user action in a scripted demo. */
 export type ReleasedAction =
   | Untimed<Intervention>
-  /** Repairs all faults. */
   | { readonly kind: 'repair' }
   /** `rule` and `strategy` replay the same interventions under another mode or strategy. */
   | { readonly kind: 'rule'; readonly mode: Mode }
@@ -40,19 +39,13 @@ interface Step {
 export interface Try {
   /** The demo's id, under which its captions are looked up. */
   readonly id: string;
-  /**
-   * The demo's steps in order, each with its time counted from the first step. A demo starts with no faults and in the
-   * scenario's default mode.
-   */
+  /** The demo's steps in order, timed from the first. A demo starts with no faults, in the scenario's default mode. */
   readonly steps: readonly Step[];
   /** The host whose value label on the map shows the demo's result. */
   readonly look: string;
   /** The service and key that the map and the clients' phone screens show during the demo. */
   readonly sight: NonNullable<Scenario['shown']>;
-  /**
-   * The simulated time at which the demo starts. It is chosen so that the events in the scenario's own timeline do not
-   * interfere with the demo.
-   */
+  /** The simulated time at which the demo starts, chosen so that the scenario's own events do not interfere with it. */
   readonly from: Micros;
 }
 
@@ -105,10 +98,7 @@ const payments: Summarizer = (simulation) => {
   };
 };
 
-/**
- * Part of the deprecated API: for each case study that an earlier release had, the function that computes a run's
- * summary numbers.
- */
+/** Deprecated API: for each case study of an earlier release, the function that computes a run's summary numbers. */
 export const SUMMARIZERS: Readonly<Record<string, Summarizer>> = {
   trains(simulation) {
     const value = valueIn(TRAINS.readings, simulation);

@@ -31,7 +31,7 @@ export interface System extends Claimed {
   readonly picture: string;
 }
 
-/** Legacy run names that differ from `variant-strategy`, keyed by case study and run. */
+/** Legacy run names that do not follow the pattern `<variant>-<strategy>`, keyed by case study and run. */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'trains whole-wait': 'whole-cp',
   'trains whole-guess': 'whole-ap',
@@ -56,10 +56,7 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'paytm wallet-majority': 'majority',
 };
 
-/**
- * The name under which `systems --json` prints the run for this case study setup. Names that were already released are
- * kept, through `RELEASED_NAMES`.
- */
+/** The name that `systems --json` prints for this setup's run. `RELEASED_NAMES` preserves names already released. */
 export function runName({ scenario }: record.SystemRecord, setup: record.Setup): string {
   const name = [setup.variant, setup.strategy].filter(Boolean).join('-') || 'default';
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
@@ -101,10 +98,7 @@ function released(system: record.SystemRecord): System {
   };
 }
 
-/**
- * Returns, in the deprecated `System` format, the case studies that existed when that format was released. Newer ones
- * are available only as `SystemRecord`s.
- */
+/** Returns the case studies that were released in the deprecated `System` format. Newer ones are only `SystemRecord`s. */
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 

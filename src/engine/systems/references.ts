@@ -51,10 +51,7 @@ function* unique(ids: readonly string[], pathOf: (index: number) => string): Fou
 
 const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
-/**
- * Collects the ids that these scenarios define and a case study may refer to. Adds the ids of links, payment stages and
- * payment calls to the basic ones from `idsIn`.
- */
+/** The ids that a case study may refer to: those from `idsIn`, plus links, payment stages and payment calls. */
 function allIds(scenarios: readonly Scenario[]): Ids {
   const flows = scenarios
     .flatMap(({ services }) => Object.values(services))
@@ -181,8 +178,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // `to` is the metric to compare with. Reject it if it has the same name as an outcome, such as `ok`, because the
-    // condition would treat that name as the outcome itself.
+    // Reject a metric `to` that is named like an outcome, such as `ok`: the condition would read it as the outcome.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);
@@ -248,10 +244,7 @@ class Checker {
     }
   }
 
-  /**
-   * Checks one action of a scripted demo. `state` holds the run so far, and is updated by a change of mode or
-   * settings.
-   */
+  /** Checks one action of a scripted demo. `state` holds the run so far; a change of mode or settings updates it. */
   private action(action: Action, state: { run: Run; scenario: Scenario }, path: string) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
@@ -272,10 +265,7 @@ class Checker {
     return found && at(found.problem.path.replace('interventions.0', path), found);
   }
 
-  /**
-   * Rejects polling a metric that is measured under another strategy or mode, because every poll would simulate a
-   * whole run.
-   */
+  /** Rejects polling a metric of another strategy or mode, because every poll would simulate a whole run. */
   private poll({ reading }: Poll, path: string) {
     const problem = this.reading(reading, `${path}.reading`);
     if (problem) return problem;
@@ -319,8 +309,7 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // Variants with `crashLeader` cannot be columns of the comparison grid. Clicking a cell opens its run in the UI,
-    // which cannot perform that conditional crash.
+    // A `crashLeader` variant cannot be a column: cells open in the UI, which cannot perform that conditional crash.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),

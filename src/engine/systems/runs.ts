@@ -14,8 +14,7 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
     if (assign(scenario, path, value as Setting['value'])) throw new Error(`no field ${path}`);
   }
   if (only) {
-    // `crowd` is only a recipe for background clients. Expand it into a list of clients first, so that the `only`
-    // filter can keep or drop each one.
+    // Expand the `crowd` recipe into a list of clients first, so that the `only` filter can keep or drop each one.
     const { crowd: _, ...listed } = expandCrowd(scenario);
     scenario = listed;
   }

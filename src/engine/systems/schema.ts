@@ -1,7 +1,4 @@
-/**
- * The shape and limits of a case study ("system") file. references.ts checks its references. Validation never
- * throws.
- */
+/** The schema and limits of a case study ("system") file. references.ts checks references. Validation never throws. */
 import * as v from 'valibot';
 import {
   fieldsOf,
@@ -47,7 +44,6 @@ const MOST = {
   scoreboard: 4,
   related: 16,
   texts: 512,
-  /** Maximum characters per text. */
   text: 600,
 };
 

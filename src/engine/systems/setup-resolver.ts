@@ -8,10 +8,7 @@ import type { Run, Scenario } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
-/**
- * Limits how many different setups of a case study may be resolved. A setup is one combination of variant, mode and
- * settings, where the settings include the strategy.
- */
+/** Maximum number of distinct setups (variant, mode and settings, including strategy) resolved per case study. */
 export const SETUPS_MAX = 128;
 
 export class TooManySetups extends Error {}

@@ -24,10 +24,7 @@ export type Action =
 export interface TryStep {
   /** Delay from the start of the scripted demo. */
   readonly after: Micros;
-  /**
-   * What this demo step does. Absent if the step does nothing itself and only accompanies an event that the scenario
-   * already schedules.
-   */
+  /** What this demo step does. Absent if it only accompanies an event that the scenario already schedules. */
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
   readonly say?: string;
@@ -39,7 +36,7 @@ export interface TryStep {
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
-  /** If set, the search does not stop at this closing sentence: the next one whose conditions hold is shown after it. */
+  /** If set, this closing sentence is followed by the next one whose conditions hold, instead of ending the text. */
   readonly continues?: true;
 }
 

@@ -1,7 +1,4 @@
-/**
- * Types for a case study ("system"): a scenario plus expected results ("claims"), which `npm run systems` checks by
- * simulation.
- */
+/** Types for a case study ("system"): a scenario plus expected results ("claims") that `npm run systems` checks. */
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
 import type { Scenario, Setting, TimelineEntry } from '../scenario/types.ts';
@@ -10,7 +7,7 @@ import type { SystemStory } from './story.ts';
 import type { Language, SystemText } from './text.ts';
 import type { TrackSettings } from './track.ts';
 
-/** Both ends are inclusive. */
+/** A range of numbers that includes both ends. */
 export type Range = readonly [least: number, most: number];
 
 /** Waits until the metric named `reading` has the value `equals`, checking at intervals of `every`. */
@@ -47,10 +44,7 @@ export interface Setup {
 }
 
 export interface Claim extends Setup {
-  /**
-   * Identifies this claim (an expected result of a case study), and is the key under which the case study's text
-   * describes it.
-   */
+  /** The id of this claim (an expected result of a case study), and the key of its description in the study's text. */
   readonly id: string;
   readonly reading: string;
   /** When the metric is measured. Absent means at the end of the run. */
@@ -111,7 +105,7 @@ export interface SystemRecord extends SystemStory, Controls {
   /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */
   readonly preview?: Setup;
   readonly track?: TrackSettings;
-  /** Absent for a built-in case study, whose text `loadText` loads separately. */
+  /** The case study's text, by language. Absent for a built-in case study, whose text `loadText` loads separately. */
   readonly text?: Partial<Record<Language, SystemText>>;
 }
 

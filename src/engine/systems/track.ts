@@ -1,7 +1,4 @@
-/**
- * Settings for a client that moves in a straight line at constant speed. The value that it writes is the current time,
- * from which a reader can compute its position.
- */
+/** Settings for a client moving in a straight line at constant speed. It writes the time, which implies its position. */
 export interface TrackSettings {
   readonly client: string;
   /** The client that reads the moving client's position. */

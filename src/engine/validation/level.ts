@@ -1,4 +1,3 @@
-/** Cassandra-style consistency level names. */
 export type ConsistencyLevelName =
   | 'ONE'
   | 'TWO'

@@ -17,7 +17,7 @@ export const LIMITS = {
   strategies: 16,
   /** Maximum number of rules in a service's adaptive consistency policy. */
   rules: 16,
-  /** In microseconds: one day of simulated time, one minute of latency per hop, one hour per timer. */
+  /** Limits in microseconds: one day of simulated time, one minute of latency per hop, one hour per timer. */
   duration: 86_400_000_000,
   latency: 60_000_000,
   timer: 3_600_000_000,
@@ -25,9 +25,7 @@ export const LIMITS = {
   timerMin: 1_000,
   /** Maximum playback time in microseconds, unless the scenario itself is longer. */
   played: 600_000_000,
-  /**
-   * Maximum number of operations that all generated client workloads together may issue over the longest playable time.
-   */
+  /** Maximum number of operations that all generated workloads together may issue in the longest playable time. */
   operations: 1_000_000,
   /** Maximum estimated messages per simulated second from timers and open-loop clients. */
   traffic: 100_000,
@@ -49,10 +47,7 @@ export const LIMITS = {
   backoff: 16,
   /** Maximum rate limit of a service, in writes per second. */
   rate: 100_000,
-  /**
-   * `weight` is the maximum weight of a key in a workload. `skew` is the maximum Zipf exponent with which background
-   * clients pick a wallet.
-   */
+  /** The maximum `weight` of a key in a workload, and the maximum Zipf exponent (`skew`) for picking a wallet. */
   weight: 1_000_000,
   skew: 4,
   money: 1_000_000_000_000,

@@ -8,7 +8,7 @@ export type ProblemKind =
   | 'too-busy'
   /** The value `received` does not match `expected`, which is a type code or a list of allowed values. */
   | 'wrong-type'
-  /** A number outside its limits or a string in the wrong format, with `expected` and `received`. */
+  /** A number is outside its limits, or a string has the wrong format. The parameters are `expected` and `received`. */
   | 'out-of-range'
   | 'unknown-field'
   | 'missing'
@@ -20,10 +20,7 @@ export type ProblemKind =
   | 'unreachable'
   /** A multi-step payment's state machine loops back to the stage `id`. */
   | 'endless'
-  /**
-   * A step of a multi-step payment asks `service` to perform the operation `act` on `key`, but the service has no such
-   * key or the key does not support that operation.
-   */
+  /** A payment step asks `service` to perform `act` on `key`, but the key is missing or does not support that action. */
   | 'not-served'
   /** A consistency level or replica count (`level`) exceeds the number of replicas (`of`). */
   | 'too-many-copies'
@@ -31,10 +28,7 @@ export type ProblemKind =
   | 'contradicts';
 
 export type FieldConflictKind =
-  /**
-   * The field's value is greater (`above`) or less (`below`) than that of the field that it conflicts with, e.g. a
-   * minimum above its maximum.
-   */
+  /** The field's value is above or below that of the field it conflicts with, e.g. a minimum above its maximum. */
   | 'above'
   | 'below'
   /** With `same`, two fields are equal but must differ. With `differ`, they differ but must be equal. */

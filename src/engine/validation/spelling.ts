@@ -36,7 +36,7 @@ export const isOverlong = (data: object): boolean =>
 
 const spaced = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
-/** NFKC converts the full-width letters and digits of East Asian keyboards to ASCII. */
+/** Normalizes text for matching. NFKC converts the full-width letters and digits of East Asian keyboards to ASCII. */
 const folded = (text: string): string => spaced(text.normalize('NFKC')).toLowerCase();
 
 /** Returns a lookup that finds a choice exactly or, if unambiguous, ignoring case and spacing. */
@@ -102,10 +102,7 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/**
- * Renames each field with `rename` and converts its value with `change`. If the new name is already taken, the field
- * keeps its old name, so that validation later rejects it as unknown.
- */
+/** Renames and converts each field. If a new name is taken, the old one stays, for validation to reject as unknown. */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,

@@ -19,10 +19,7 @@ import type {
 import { SimulatedClients } from './clients.ts';
 import type { ClientConfig } from './clients.ts';
 
-/**
- * When a client polls for the outcome of a pending payment. Same fields as `Checks` in the scenario types, where they
- * are documented.
- */
+/** When a client polls for a pending payment's outcome. The fields are documented on the scenario type `Checks`. */
 export interface CheckSchedule {
   readonly first: Micros;
   readonly pause: Micros;
@@ -35,10 +32,7 @@ export interface PollingPolicy {
   readonly checks: CheckSchedule | undefined;
   /** True if the key's value records the id of each write, so that clients can poll for a write's outcome. */
   readonly keeps: (key: Key) => boolean;
-  /**
-   * Looks up the outcome of write `id` in the key's `content`. Null if the write has not finished, or if `content` has
-   * no record of it.
-   */
+  /** Looks up the outcome of write `id` in the key's `content`. Null if it is unfinished or not recorded there. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
   /** Returns a change that cancels write `id` so it cannot apply later, or null if `content` already records it. */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
@@ -51,16 +45,13 @@ export interface Inquiry {
   readonly checks: number;
   readonly nextAt: Micros | null;
   readonly pause: Micros;
-  /** The key's content in the last reply, and when that reply arrived. */
+  /** The key's content in the reply to the last status poll, and when that reply arrived. */
   readonly seen: { readonly content: Content; readonly at: Micros } | null;
   /** The write's outcome, or null while it is pending. */
   readonly told: string | null;
 }
 
-/**
- * A status poll's operation id is built from the client's index plus this offset, so that it cannot collide with the id
- * of any other operation.
- */
+/** Offset added to the client's index in a status poll's operation id, so that it collides with no other id. */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
@@ -82,10 +73,7 @@ function contentIn({ outcome, seen, data, is }: Reply): Content | null {
 
 export class CheckingClients extends SimulatedClients {
   private readonly conducts: readonly PollingPolicy[];
-  /**
-   * For each client, the writes with an unknown outcome whose status it polls, oldest first. The inner lists are
-   * immutable.
-   */
+  /** For each client, an immutable list of the writes of unknown outcome whose status it polls, oldest first. */
   private readonly inquiries: (readonly Inquiry[])[];
 
   /** For each client, the send times of its latest status polls. */
@@ -117,7 +105,7 @@ export class CheckingClients extends SimulatedClients {
     return this.checkedAt.flatMap((times, client) => recent(times, now).map(() => client));
   }
 
-  /** Handles a client's timer. A negative `token` marks a poll timer; the others go to the base class. */
+  /** Handles a client's timer. A negative `token` means a status check is due; other timers go to the base class. */
   override alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void {
     if (token < 0) return this.check(now, operationId(client, -token - 1), out);
     const open = this.openOperation(client);
@@ -188,8 +176,7 @@ export class CheckingClients extends SimulatedClients {
       const told = policy.told(op.key, content, id, op.change);
       const nextAt = told === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // Send at most one cancellation request here (`isCalledOff`). Its reply runs this function again, which then
-      // cancels the next write.
+      // Send at most one cancellation here. Its reply runs this function again, which then cancels the next write.
       const change = policy.checks && policy.callOff(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);
@@ -198,10 +185,7 @@ export class CheckingClients extends SimulatedClients {
     if (policy.checks) this.resume(now, client, policy.checks, out);
   }
 
-  /**
-   * A client polls the status of at most `AT_ONCE` pending writes at a time. If it is now below that limit, this
-   * resumes polling for the newest write that was put on hold.
-   */
+  /** If fewer than `AT_ONCE` pending writes are being polled, resumes polling the newest one that was put on hold. */
   private resume(
     now: Micros,
     client: ClientId,

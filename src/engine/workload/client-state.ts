@@ -19,10 +19,7 @@ export interface OpenOperation {
   readonly shown: Content | undefined;
   /** Deadline of the current attempt and its automatic resends; Infinity during a backoff or in the waiting room. */
   deadline: Micros;
-  /**
-   * Retries made so far under the `retry` policy. `isInDoubt` is true if an earlier attempt with the same id may have
-   * taken effect.
-   */
+  /** Retries so far under the `retry` policy. `isInDoubt` is true if an earlier same-id attempt may have taken effect. */
   round: number;
   isInDoubt: boolean;
   /**
@@ -35,10 +32,7 @@ export interface OpenOperation {
   againAt: Micros;
 }
 
-/**
- * A request in the admission queue. A generated request is queued as its `Operation`. One made by the user is already
- * in the history, so only its id is queued.
- */
+/** A request in the admission queue: a generated `Operation`, or the id of a user's request, already in the history. */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -52,19 +46,13 @@ export interface ClientState {
   /** Jepsen-style process number, replaced after each unknown outcome. */
   process: number;
   open: OpenOperation | null;
-  /**
-   * An operation whose attempt has ended and that the client will retry under a new id once its backoff delay has
-   * passed. Null if there is none.
-   */
+  /** An operation that the client will retry under a new id once its backoff delay has passed, or null. */
   repeat: OpenOperation | null;
   /** The client's current site and coordinator. Changed by a `move` intervention. */
   place: number;
   slot: Slot;
   replica: ReplicaId;
-  /**
-   * For each key, the last structured value (such as a list) that this client saw. This object is replaced on each
-   * change, never mutated.
-   */
+  /** For each key, the last structured value (such as a list) that this client saw. It is replaced, never mutated. */
   shown: Readonly<Record<Key, Content>>;
   /** The highest log position seen in any reply; null if the service has no session guarantees. */
   position: LogPosition | null;

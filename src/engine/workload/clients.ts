@@ -64,10 +64,7 @@ function operationOf(manual: ManualRequest): Operation {
 }
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
-/**
- * An upper bound on the attempts in one round of retries. It is used to combine round and attempt into one number, so
- * that each attempt gets its own random draws.
- */
+/** An upper bound on attempts per retry round, used to give each (round, attempt) pair its own random draws. */
 const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
@@ -247,8 +244,7 @@ export class SimulatedClients implements ClientPort {
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // A client that `follows` a writer stands for the same person reading from another site, so its session takes over
-    // what the writer's session has seen.
+    // A client that `follows` a writer is the same person at another site, so it inherits the writer's session state.
     if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
@@ -273,10 +269,7 @@ export class SimulatedClients implements ClientPort {
     return open !== null || repeat !== null;
   }
 
-  /**
-   * True if the user can send a request through this client now. The client must be idle and have no request in the
-   * admission queue (`room`), which the new request would overtake.
-   */
+  /** True if the client can take a user's request: it is idle and has no request in the admission queue (`room`). */
   acceptsRequest(client: ClientId): boolean {
     return !this.isBusy(client) && !this.room.clients.includes(client);
   }
@@ -328,10 +321,7 @@ export class SimulatedClients implements ClientPort {
     Object.assign(this.state(client), { slot, replica, place });
   }
 
-  /**
-   * On a mode switch, pending reads fail and pending writes become unknown at once, so no operation spans two
-   * protocols.
-   */
+  /** On a mode switch, pending reads fail and pending writes become unknown, so no operation spans two protocols. */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
     this.states.forEach((state, client) => {
       const { open, slot } = state;

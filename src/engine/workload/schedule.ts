@@ -2,10 +2,7 @@
 import { uniformInteger } from '../kernel/random.ts';
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
 
-/**
- * The settings of an open-loop workload, which sends requests regardless of replies. It has the same fields as
- * `Workload` in the scenario types.
- */
+/** An open-loop workload, which sends requests regardless of replies. Its fields match the scenario's `Workload`. */
 export interface OpenLoop {
   readonly gapMin: Micros;
   readonly gapMax: Micros;
@@ -22,10 +19,7 @@ export interface OpenLoop {
   readonly blind?: boolean;
   /** If true, blind writes store the current time in milliseconds. */
   readonly writesTime?: boolean;
-  /**
-   * The fraction (0 to 1) of blind writes that delete the key instead of storing a value. A blind write overwrites the
-   * value without reading it.
-   */
+  /** The fraction (0 to 1) of blind writes (those without a prior read) that delete the key instead of setting it. */
   readonly removeShare?: number;
   /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   readonly change?: 'pay' | 'add';
@@ -64,10 +58,7 @@ export function nextArrival(
 const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
-/**
- * Returns the time of the next request, which is normally `gap` after `at`. During the traffic surge from `start` to
- * `end`, the gap elapses `times` times faster.
- */
+/** Returns the next request's time, `gap` after `at`. From `start` to `end`, the gap elapses `times` times faster. */
 function rushed(
   { start, end, times }: NonNullable<OpenLoop['rush']>,
   at: Micros,
@@ -100,10 +91,7 @@ function pick({ keys, weights }: OpenLoop, draw: number): number {
 
 const summed = new WeakMap<readonly number[], readonly number[]>();
 
-/**
- * Cache of operation objects for each list of keys, so that identical operations share one object. This saves memory,
- * because the history keeps every operation and most are identical.
- */
+/** Lets identical operations on a list of keys share one object, which saves memory because the history keeps all. */
 const plain = new WeakMap<readonly Key[], Map<number, Operation>>();
 const MOST_SHARED = 10_000;
 

@@ -36,7 +36,7 @@ export class WaitingRoom<T> {
   /** When the pending admission timer fires; Infinity if there is none. */
   private alarmAt = Infinity;
 
-  /** True if a new request must queue. */
+  /** True if a new request must wait in the queue, because a rate limit is set or others are already waiting. */
   get isInUse(): boolean {
     return this.rate > 0 || this.waiting > 0;
   }

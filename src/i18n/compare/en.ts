@@ -32,10 +32,7 @@ const written = (it: ValueNounsEn) => ({
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /**
-   * The message shown when a client cannot send a request because its previous one is still unanswered in some of the
-   * side-by-side runs. `systems` lists those runs.
-   */
+  /** Shown when a client cannot send because its last request is still open in some compared runs (`systems`). */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */

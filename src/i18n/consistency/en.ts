@@ -57,7 +57,7 @@ export const en = {
   firstOnly: (p: { n: number }) => `Only the first ${count(p.n)} are listed.`,
   all: 'All histories',
 
-  /** For transactions that have a valid order only if real time is ignored. */
+  /** Shown when the transactions have a valid order only if real time is ignored. */
   againstClock:
     'Serializable, but not strictly: only an order against real time explains every answer.',
   verdicts: {

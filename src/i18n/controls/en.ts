@@ -12,10 +12,7 @@ export const en = {
   scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
-    /**
-     * `reconciliation`, `moneyCreated` and `reading` are fallback labels for metrics. They are used when the scenario
-     * has no case study that supplies its own.
-     */
+    /** `reconciliation`, `moneyCreated` and `reading` are the metric labels used if no case study supplies its own. */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',

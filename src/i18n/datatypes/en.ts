@@ -22,7 +22,7 @@ export interface ValueNounsEn extends ValueNouns {
   readonly crowd: string;
   /** The most common kind of change (pay, add or write) for this kind of value. */
   readonly usual: keyof ByChange<unknown>;
-  /** A phrase for the request that the UI suggests to the user. */
+  /** Describes the request that the UI suggests the user try. */
   readonly tryIt: string;
   /** The value after a change, e.g. "₹200 left" or "now 4 minutes". */
   readonly left: (n: number) => string;

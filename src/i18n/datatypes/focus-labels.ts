@@ -3,16 +3,10 @@ import { upperFirst } from './record.ts';
 
 interface FocusLabels {
   readonly label: string;
-  /**
-   * Captions that say what a panel covers. `about` is for a panel that covers only the displayed key, and `all` for one
-   * that covers the whole system.
-   */
+  /** Captions that say whether a panel covers only the displayed key (`about`) or the whole system (`all`). */
   readonly about: (name: string) => string;
   readonly all: string;
-  /**
-   * The heading for one service's consistency mode. It names the `things` that the service stores, and is shown only if
-   * the services are in different modes.
-   */
+  /** Heading for a service's mode, naming the `things` it stores. Shown only if the services are in different modes. */
   readonly rule: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;

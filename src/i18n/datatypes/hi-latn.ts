@@ -1,7 +1,4 @@
-/**
- * The Hinglish words for each kind of stored value. Every noun for a change is grammatically masculine, so the same
- * sentence forms work for all of them.
- */
+/** Hinglish words for each kind of stored value. All nouns for a change are masculine, so they share sentence forms. */
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
 import type { ValueNouns, ValueKind } from './record.ts';

@@ -1,7 +1,4 @@
-/**
- * Hindi nouns for each kind of stored value. Every noun for a change (such as a payment) is masculine, so one sentence
- * template agrees grammatically with all of them.
- */
+/** Hindi nouns for each kind of value. All nouns for a change are masculine, so one sentence template fits them all. */
 import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
@@ -20,18 +17,12 @@ export interface ValueNounsHi extends ValueNouns {
   /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
   readonly left: (n: number) => string;
   readonly began: (n: number) => string;
-  /**
-   * `state` is the Hindi noun for the value that a read returns, such as "बैलेंस" (balance). `looked` is the Hindi name
-   * for the read operation itself.
-   */
+  /** `state` is the Hindi noun for the value read, such as "बैलेंस" (balance). `looked` names the read itself. */
   readonly state: string;
   readonly looked: string;
   /** The text on a client's phone screen after a successful change. */
   readonly done: string;
-  /**
-   * Hindi collective noun for the background clients, in the form that fits before the postpositions का ("of") and को
-   * ("to").
-   */
+  /** Hindi collective noun for the background clients, in the form used before का ("of") and को ("to"). */
   readonly people: string;
   readonly lost: (n: number, amount: number) => string;
   /** Hindi noun for the user's action, in the form that fits before कीजिए ("please do") and करके ("having done"). */

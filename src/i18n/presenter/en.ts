@@ -6,7 +6,6 @@ import type { ValueNounsEn } from '../datatypes/en.ts';
 const written = (it: ValueNounsEn) => ({
   leave: 'Leave room view',
   again: 'Started again.',
-  /** Shown when there is no earlier step. */
   begins: 'It begins here.',
   next: {
     cut: (p: { cut: string }) => `Next cut: ${p.cut}.`,

@@ -179,7 +179,7 @@ export const en = {
     p.others === '0'
       ? `${p.first} “${p.editor}” marks the field.`
       : `${p.first} “${p.editor}” marks it, and ${p.others} more like it.`,
-  /** `who` and `at` describe the first skipped request. */
+  /** The notice about skipped requests. `who` and `at` describe the first of them. */
   skipped: (p: { n: number; who: string; at: string }) =>
     `${p.n === 1 ? '1 request was skipped:' : `${p.n} requests were skipped. The first:`} ${p.who}, at ${p.at}. A client waits for one answer at a time, so send requests later, or from other clients.`,
   revisions,

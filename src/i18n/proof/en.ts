@@ -27,7 +27,10 @@ function named(
   return `${who}’s ${f === 'check' ? 'read' : nouns[f]}${of}${at === null ? '' : ` at ${exactMoment(at)}`}`;
 }
 
-/** A write, its client, and the reader that missed it. */
+/**
+ * Describes a missed write: the client that made it (`who`), its amount, and the client that failed to see it
+ * (`reader`).
+ */
 export interface MissedWriteParams {
   readonly who: string;
   readonly amount: number;
@@ -161,7 +164,7 @@ const written = (it: ValueNounsEn) => ({
     /** The replication message was dropped on a cut link. */
     died: (p: MissedWriteParams & { fibre: string; place: string }) =>
       `The message about ${it.whose(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
-    /** No replication message was sent, because the partition had been detected. */
+    /** The text for when no replication message was sent, because the partition had already been detected. */
     unsent: (p: MissedWriteParams & { fibres: readonly string[]; holder: string; place: string }) =>
       `${cablesCut(p.fibres)}, causing a network partition: ${p.holder} could not replicate ${it.whose(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Traffic from one host to another was blocked, but no link was cut. */
@@ -194,7 +197,7 @@ const written = (it: ValueNounsEn) => ({
       `The replica in ${p.place} had a full queue, dropped the message about ${it.whose(p)}, and answered ${p.reader} without it.`,
     'lost-hint': (p: MissedWriteParams & { place: string }) =>
       `${p.place} had been unreachable for so long that no hint about ${it.whose(p)} was kept for it, so ${p.reader} was answered without it.`,
-    /** A sentence added to the explanation of a violation if an acknowledged write missed another write. */
+    /** Added to the explanation of a violation when a write was acknowledged without seeing an earlier write. */
     splitBrain:
       'This is split brain: each side of the partition accepted a write without knowing of the other’s.',
     rollback:

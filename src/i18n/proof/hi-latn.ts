@@ -5,7 +5,10 @@ import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-/** Names an operation: "Asha ka payment", or "Asha ke payment" before ke, ko and ne. */
+/**
+ * Names an operation in Hinglish, e.g. "Asha ka payment". Grammar requires `of` to be `ke` instead of `ka` when the
+ * name is followed by "ke", "ko" or "ne".
+ */
 function named({ who, f, amount, at }: OperationLabel, of: 'ka' | 'ke', it: ValueNounsHi): string {
   const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
   return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} par)`}`;

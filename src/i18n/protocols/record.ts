@@ -7,7 +7,6 @@ export interface ModeLabels {
   readonly term: string;
   /** The display name of the protocol or real system that implements the mode, such as "Raft". */
   readonly system: string;
-  /** The mode's label in the list of choices for a service. */
   readonly choice: string;
 }
 

@@ -32,7 +32,7 @@ const written = (it: ValueNounsEn) => ({
   tooLarge:
     'This run is too large for a link. Send it as a file: whoever opens it under “Open a link or a file” sees the same run.',
 
-  /** Notes beside a link or QR code on who can open it. */
+  /** Notes that say who can open a link or QR code. They are shown beside it. */
   reach: {
     network: (p: { address: string }) =>
       `Opens on the same network as this computer, at ${p.address}.`,

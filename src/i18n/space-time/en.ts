@@ -11,10 +11,7 @@ interface About extends Ends {
   /** The operation's name, e.g. "Asha's payment of ₹400". */
   readonly what: string;
 }
-/**
- * Text parameters for a message that carries a version: `value` is its value, and `version` names the operation that
- * wrote it.
- */
+/** Text parameters for a message that carries a version: its `value`, and the operation that wrote it (`version`). */
 interface Version extends Ends {
   readonly value: number | null;
   readonly version: string;
@@ -48,10 +45,7 @@ const written = (it: ValueNounsEn) => ({
   cut: 'partition',
   /** `a` and `b` name the two conflicting operations, e.g. "Asha's payment of ₹400". */
   clash: (p: { a: string; b: string }) => `${p.a} and ${p.b} cannot both be right.`,
-  /**
-   * The diagram shows two conflicting operations. This sentence says that the replica at `place` had not yet received
-   * the first of them.
-   */
+  /** Says that the replica at `place` had not yet received the first of the diagram's two conflicting operations. */
   unheard: (p: At) => `${p.place} had not heard of the first.`,
   neverArrived: 'never arrived',
   neverSent: 'never sent',

@@ -129,10 +129,7 @@ const written = (it: ValueNounsEn) => ({
     end: 'End comparison',
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
-    /**
-     * When two timeline branches are compared, this map label gives a replica's value in the other branch ("there"), if
-     * that value differs.
-     */
+    /** The map label for a replica's value in the compared timeline branch ("there"), shown if that value differs. */
     copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
     copyNone: 'there nothing',
   },

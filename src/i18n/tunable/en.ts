@@ -2,10 +2,7 @@ import { count, duration, plural } from '../format.ts';
 import { inWords, ofCopies } from '../grammar/en.ts';
 import type { Can, Where } from '../grammar/en.ts';
 
-/**
- * How the UI words the overlap of the read and write quorums: "every replica" (`every`), an exact number (`just`), or
- * "at least" a number (`atLeast`).
- */
+/** The wording for how many replicas the read and write quorums share: all, an exact number, or at least a number. */
 export type Extent = 'every' | 'just' | 'atLeast';
 
 export const en = {

@@ -64,7 +64,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
   };
 }
 
-/** The load test points measured so far, per consistency level. */
+/** For each consistency level, the load test results measured so far. */
 export type LoadPoints = readonly (readonly LoadPoint[])[];
 
 export function loadLines(

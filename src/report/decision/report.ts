@@ -135,8 +135,7 @@ export function decisionReport(
     language: extras.language,
     title: says.title,
     subtitle: subtitleOf(text, decision),
-    // Put both sections in one `pages` entry, with no forced page break between them, because the table's length
-    // depends on the number of data centres.
+    // No forced page break between the sections, because the table's length depends on the number of data centres.
     pages: [[el('div.dense', first, second)]],
     footer: says.footer,
   };

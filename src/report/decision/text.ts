@@ -180,10 +180,7 @@ export function gridNotes(
     .join(' ');
 }
 
-/**
- * Builds the report's footnotes. They list how many hours per year each kind of failure is assumed to last, and note
- * any requests that went unanswered even with no fault injected.
- */
+/** Builds the report's footnotes: the assumed hours per year of each failure, and requests unanswered without a fault. */
 export function stepNotes(
   text: DecideMessages,
   { plan, cells, recommendation }: MeasuredGrid,

@@ -60,10 +60,7 @@ export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): stri
     : monitor.suspects({ by, of: namesOf(w, 'place', of) });
 }
 
-/**
- * Returns up to two sentences for an incident report. One lists the guarantees that were broken. The other lists
- * invariants that were violated, but that the system never promised.
- */
+/** Returns up to two sentences: one on broken guarantees, and one on violated invariants that were never promised. */
 export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
   const { report, guarantees, and } = w.says;
   const others = breached.map(({ name }) => name).filter((name) => !broken.includes(name));

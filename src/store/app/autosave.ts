@@ -27,7 +27,7 @@ export class Autosave {
   /** The state that this tab last saved. */
   private last: Saved;
   private savedAsText: Run | null | undefined = undefined;
-  /** Fragments of runs that the user navigated away from, reachable with Back and Forward. */
+  /** The URL fragments of runs that the user navigated away from, which Back and Forward can return to. */
   private readonly visited: Set<string | null>;
 
   constructor(ports: Autosave['ports']) {

@@ -46,16 +46,13 @@ export function pushRunEntry(address?: string, opening = false): void {
   push(address, {});
 }
 
-/** Adds a browser history entry for navigating to another page of the app while the same simulation run stays loaded. */
+/** Adds a browser history entry for navigating to another page of the app while the same run stays loaded. */
 export function visitPage(address: string): void {
   const { run } = entry();
   push(address, run === undefined ? {} : { run });
 }
 
-/**
- * Replaces the URL of the current browser history entry with a run's link, and marks the entry as no longer showing the
- * guided intro.
- */
+/** Sets the current history entry's URL to a run's link, and marks the entry as no longer showing the guided intro. */
 export function replaceEntryUrl(address: string): void {
   history.replaceState({ ...entry(), opening: false }, '', address);
 }

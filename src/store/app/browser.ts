@@ -9,7 +9,7 @@ import { syncHistoryEntry } from './browser-history.ts';
 import { addressPort, followHistory } from './url-sync.ts';
 import { pageIn, playgroundIn } from '../state/destinations.ts';
 
-/** Merely accessing the storage property can throw. */
+/** Returns the browser's storage, or a stand-in if it is unavailable. Merely accessing the property can throw. */
 function browserStorage(name: 'localStorage' | 'sessionStorage'): Storage {
   try {
     return window[name];
@@ -56,8 +56,7 @@ export function createBrowserApp(): App {
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {
     if (workshop.now()) then();
-    // Call `then` even if loading the lazy `workshop` module fails. That failure is reported later, when the share link
-    // is opened.
+    // Call `then` even if `workshop` fails to load. The failure is reported later, when the share link is opened.
     else void workshop.load().then(then, then);
   });
   document.addEventListener('visibilitychange', () => {

@@ -131,8 +131,7 @@ class Application implements App {
     const nothingSaved = !this.openingSeen || this.autosave.saved.fragment === null;
     if (fragment === '' && nothingSaved) this.begin(null, '');
     else {
-      // The run to show comes from a link or from storage, and the code that decodes it is still loading. Hide the
-      // metrics until then.
+      // The code that decodes the linked or saved run is still loading. Hide the metrics until it is ready.
       this.patch({ replaying: 'blank' });
       this.features.with(
         (features) => this.begin(features, fragment),
@@ -143,8 +142,7 @@ class Application implements App {
   };
 
   private begin(features: LazyFeatures | null, fragment: string): void {
-    // Do nothing if a run has already begun. On a slow connection, the user can start one while the lazy-loaded
-    // features are still downloading.
+    // On a slow connection, the user may already have begun a run while the lazy-loaded features were downloading.
     if (this.begun) return;
     const { panel = null, playground, embedded, languages = [] } = this.ports;
     if (features && fragment !== '' && this.openSent(features, fragment)) {
@@ -281,10 +279,7 @@ class Application implements App {
     this.freePlay(scenario, carried);
   };
 
-  /**
-   * Playing the guided intro step by step forces `reducedMotion` on. This restores it to the operating system's
-   * preference.
-   */
+  /** Resets `reducedMotion` to the system's preference, after the step-by-step guided intro has forced it on. */
   private restoreMotion(): void {
     this.patch({ reducedMotion: this.reducedMotion });
   }
@@ -340,16 +335,14 @@ class Application implements App {
         typeof scenario === 'string'
           ? this.openScenario(scenario)
           : this.openScenario(scenario.name, { scenario, settings: [] }),
-      // Wait for the lazy-loaded `features`. They include the URL encoder, which is needed to save the current run in
-      // the browser history before it is replaced.
+      // Wait for the lazy-loaded `features`, whose URL encoder saves the current run in the browser history first.
       openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
       afterActions: (then) => this.replays.later(then),
       beginEntry: () => this.autosave.turn(),
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // If the user presses Play in the guided intro while viewing an earlier time, `leaveMoment` returns to the time
-        // at which the intro stopped.
+        // If the user presses Play while viewing an earlier time of the guided intro, return to where it stopped.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },

@@ -1,4 +1,4 @@
-/** Runs callbacks with the lazy-loaded features: immediately if loaded, otherwise after the download. */
+/** Runs callbacks that need the lazy-loaded features: at once if those are loaded, otherwise after the download. */
 import type { LazyModule } from './lazy-module.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 

@@ -10,17 +10,14 @@ import { playgroundRun } from './traffic-choice.ts';
 /** Simulated time (µs) by which every built-in scenario has elected a leader. */
 const LED_BY = 2_000_000;
 
-/** A first visit uses the browser's language, unless the app is embedded in another site. */
+/** Builds the app's initial state. A first visit uses the browser's language, unless the app is embedded in a site. */
 export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
   const { embedded, reducedMotion, languages = [] } = ports;
   const language = (isNew && !embedded && preferredLanguage(languages)) || saved.language;
   return { ...initialState({ ...saved, language }, reducedMotion), embedded };
 }
 
-/**
- * Returns a new run of a built-in scenario, and the time at which its playback starts. `blank` is true if the
- * prerendered map must be hidden because it shows a different scenario.
- */
+/** A new run of a built-in scenario and its start time. `blank` hides the prerendered map of another scenario. */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;
   return { run: playgroundRun(scenario, tab), at: blank ? LED_BY : CURTAIN, blank };

@@ -1,7 +1,4 @@
-/**
- * Enforces read-only share links. Someone who opens such a link can play the run and compare modes, but cannot change
- * the run.
- */
+/** Enforces read-only share links: the recipient can play the run and compare modes, but cannot change the run. */
 import type { Actions } from '../state/state.ts';
 
 export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([

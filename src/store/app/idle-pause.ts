@@ -1,7 +1,4 @@
-/**
- * Pauses playback when the user is idle. Otherwise simulating background traffic would drain the battery, and the run
- * could reach its end unwatched.
- */
+/** Pauses playback when the user is idle, so that background traffic neither drains the battery nor ends the run. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from '../state/state.ts';
 import { CHANGING } from './guarded.ts';
@@ -46,7 +43,7 @@ export class IdlePause {
   tick(elapsedMs: number): void {
     const { playing, openingStep, lesson, led } = this.store.getState();
     if (this.paused && playing) this.resume();
-    // Never pause for idleness in the guided intro, a lesson or presenter view.
+    // Do not pause an idle page during the guided intro, in a lesson or in presenter view.
     const unattended = playing && openingStep === null && lesson === null && !led;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;

@@ -70,7 +70,6 @@ export class InterventionController {
   applied(): void {
     const { pending } = this;
     this.pending = null;
-    // A new intervention clears the redo stack.
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;

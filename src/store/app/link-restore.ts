@@ -1,7 +1,4 @@
-/**
- * After the user opens a shared link, waits until its run has been simulated up to the time saved in the link. Then
- * shows any notice about the link.
- */
+/** After a shared link is opened, waits until its run reaches the saved time, then shows any notice about the link. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import type { LinkContent } from '../../share/link.ts';
@@ -63,21 +60,16 @@ export class LinkRestore {
     this.skipped.forget();
   }
 
-  /**
-   * Once the link's playhead is reached, warns if the run differs from the sender's, and resumes if the link
-   * autoplays.
-   */
+  /** At the link's playhead, warns if the run differs from the sender's, and resumes if the link autoplays. */
   check(): void {
     const { store, session, pending } = this;
-    // A notice tells the user if scripted requests were skipped. Check for them only when the worker is idle, because
-    // while it loads a run its summary still describes the previous one.
+    // Check for skipped scripted requests only when the worker is idle; while loading, its summary is of the old run.
     if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;
     this.pending = null;
     const state = store.getState();
-    // Check that the replay matches what the link's sender saw, but only if the user has not moved the playhead or
-    // changed the run since opening the link.
+    // Compare the replay with what the link's sender saw, unless the user has moved the playhead or changed the run.
     const sent = state.run === run && session.playhead === link.playhead;
     const notice = sent && this.features()?.replayNotice(link, state);
     if (notice) session.say(notice);

@@ -23,12 +23,12 @@ export function playgroundOpener(
   const panelAtPress = store.getState().panel;
   return () => {
     const state = store.getState();
-    // A run from a read-only (locked) link does not count as a playground, whatever its map.
+    // A run opened from a read-only link never counts as an already open playground (free-play map), so a new one is
+    // opened.
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));
-    // Close the panel that was open when the playground was requested. If the user has opened another panel since then,
-    // keep that one open.
+    // Close the panel that was open when the playground was requested, but not one that the user has opened since.
     actions.openPanel(state.panel === panelAtPress ? null : state.panel);
     if (state.comparedRuns.length > 0) actions.compare([]);
   };

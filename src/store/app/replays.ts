@@ -30,10 +30,7 @@ const MOST_CHANGES = 200;
 
 export class Replays {
   private readonly ports: ReplayPorts;
-  /**
-   * Changes to the run, such as a new mode or seed, that wait until the worker has applied a pending intervention.
-   * Oldest first.
-   */
+  /** Changes to the run (e.g. a new mode) that wait for the worker to apply a pending intervention. Oldest first. */
   private waiting: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
   private runs = 0;
@@ -53,7 +50,9 @@ export class Replays {
     return this.ports.session.busy || this.ports.beside()?.trying === true;
   }
 
-  /** True if a new change must join the queue: work is in flight, or it would overtake a queued change. */
+  /**
+   * True if a new change must be queued, because work is in flight or the change would otherwise overtake a queued one.
+   */
   get mustQueue(): boolean {
     return this.busy || (this.waiting.length > 0 && !this.isDequeuing);
   }
@@ -62,10 +61,7 @@ export class Replays {
     this.waiting.push(change);
   }
 
-  /**
-   * Runs `then` once the lazy features are loaded, unless the run was replaced meanwhile or the guided intro is
-   * playing.
-   */
+  /** Runs `then` once the lazy features load, unless the run was replaced meanwhile or the guided intro is playing. */
   soon(then: (features: LazyFeatures) => void): void {
     const { runs } = this;
     this.ports.withWorkshop((features) => {
@@ -110,8 +106,7 @@ export class Replays {
   private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
     const { store, session } = this.ports;
     const { reducedMotion, scenario, slice } = this.state;
-    // The rewind animation shows the user that the run is being replayed. Skip it if there is background traffic,
-    // because the charts then show the change anyway.
+    // The rewind animation signals a replay. Skip it under background traffic, when the charts show the change.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
     const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_MS;
     const { playhead, frontier } = this.version();
@@ -120,8 +115,7 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // If the new run is still loading, save now. Otherwise it was simulated in advance and is about to be painted, so
-    // it is saved later to avoid delaying that paint.
+    // Save now if the run is still loading. A prefetched run is saved later, so as not to delay painting it.
     if (this.busy) this.ports.save();
   }
 
@@ -170,10 +164,7 @@ export class Replays {
     });
   }
 
-  /**
-   * Undoes the last change of mode, settings, seed or run. If there is no such change, or the user has made an
-   * intervention since, it calls `otherwise` instead.
-   */
+  /** Undoes the last change of mode, settings, seed or run. Calls `otherwise` if none, or if an intervention is newer. */
   undo(otherwise: () => void): void {
     if (this.state.changes.done.length === 0) otherwise();
     else
@@ -199,8 +190,7 @@ export class Replays {
 
   private go({ to, changes, change }: UndoStep): void {
     const { store, session, save } = this.ports;
-    // When switching to a different run, clear what a share link or lesson had set for the old one, such as its title
-    // and read-only flag.
+    // When switching runs, clear what a share link or lesson set for the old run, such as its title.
     const own = change.kind === 'run' ? UNSHARED_RUN_STATE : {};
     store.setState({ parked: to.parked, changes, notice: null, ...own });
     session.load(to.run, to.playhead, { keep: true, frontier: to.frontier, undone: to.undone });
@@ -232,7 +222,7 @@ export class Replays {
     const { store, session } = this.ports;
     store.setState({ notice: null });
     if (lock !== 'none') {
-      // A run from a read-only (locked) link keeps its interventions and is just played again.
+      // A run opened from a read-only (locked) link keeps its interventions and simply plays again.
       session.seek(CURTAIN);
       store.setState({ playing: true });
       return;

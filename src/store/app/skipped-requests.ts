@@ -4,10 +4,7 @@ import type { State } from '../state/state.ts';
 
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
-  /**
-   * The number of skipped requests that the user has been told about so far. Null if the run did not come from a file
-   * or link, in which case none are reported.
-   */
+  /** How many skipped requests the user has been told about. Null (report none) unless the run is from a file or link. */
   private reported: number | null = null;
 
   constructor(store: StoreApi<State>) {

@@ -70,8 +70,7 @@ export class TimeMachine {
       if (leaves) this.cancelSteps();
       if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
       if (now.timelineResults?.beside == null) return;
-      // Stop comparing branches when the user leaves the timeline panel. Opening the share panel does not count as
-      // leaving, because it returns to the timeline panel when closed.
+      // Stop comparing branches when the user leaves the timeline panel, except for Share, which returns to it.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
       else this.go({ kind: 'compare', branch: null });
@@ -132,10 +131,7 @@ export class TimeMachine {
     return this.state.branches.find((branch) => branch.id === id);
   }
 
-  /**
-   * Discards the timeline results of the previous run. If the new run belongs to the same case study (`isSameSystem`),
-   * the old metric values stay on screen until they are measured again.
-   */
+  /** Discards the previous run's timeline results. Within one case study, old metric values stay until remeasured. */
   private forget(isSameSystem: boolean): void {
     this.cancelSteps();
     this.comparedAt = -1;
@@ -168,14 +164,10 @@ export class TimeMachine {
     }
   }
 
-  /**
-   * Refreshes the activity counts drawn on the timeline: about once a second while playing, immediately when
-   * paused.
-   */
+  /** Refreshes the timeline's activity counts: about once a second while playing, immediately when paused. */
   private mark({ frontier, playing, speed }: State): void {
     const pause = playing && this.marked >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
-    // `session.leaving` is set while a new run is loading. Do not ask the worker for the timeline's activity counts
-    // then, because the requests would delay that run's first frame.
+    // While a new run loads (`session.leaving`), request no activity counts: they would delay its first frame.
     if (!this.marking || frontier <= this.marked + pause || this.parts.session.leaving) return;
     this.marked = Infinity;
     this.parts.session.client.study(this.marking);
@@ -206,8 +198,7 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // The user has just made an intervention, which must apply at the displayed time. So cancel any pending jumps to
-    // the next or previous event.
+    // An intervention that was just made must apply at the displayed time, so cancel pending jumps to other events.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);
@@ -262,14 +253,10 @@ export class TimeMachine {
     });
   }
 
-  /**
-   * Moves an intervention later in time by `by` (earlier if negative), which creates a new branch. Moving the same
-   * intervention again reuses that branch.
-   */
+  /** Moves an intervention later by `by` (earlier if negative) in a new branch. Moving it again reuses that branch. */
   private shift(intervention: Intervention, by: Micros): void {
     const { run, parked } = this.state;
-    // Do nothing if the intervention is no longer in the run. That happens when the user adds one at an earlier time,
-    // which discards all later ones.
+    // Do nothing if the intervention has left the run, as happens when the user adds one at an earlier time.
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
     const { replays, session, store } = this.parts;
     const moved = { ...intervention, at: Math.max(1, intervention.at + by) };
@@ -277,8 +264,7 @@ export class TimeMachine {
       this.shifted &&
       isSameRunPart(this.shifted.act, intervention) &&
       divergenceTime(this.shifted.run, run) === Infinity;
-    // Show the changed run at the furthest time that the user has played to, so that the effect of moving the
-    // intervention is visible.
+    // Show the changed run at the furthest time played so far, so that the moved intervention's effect is visible.
     const playhead = this.state.frontier;
     const interventions = run.interventions
       .map((other) => (isSameRunPart(other, intervention) ? moved : other))

@@ -16,8 +16,7 @@ function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
   const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
-  // If the URL already has the query parameter for `page`, keep it with its value, as in `glossary=quorum`. Otherwise
-  // add just the parameter's name.
+  // If the URL has the query parameter for `page`, keep its value, as in `glossary=quorum`. Otherwise add it bare.
   const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
@@ -35,17 +34,13 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     turn: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
-      // Outside the guided intro, an empty URL fragment means that the run is too large for a link. Add no browser
-      // history entry then, because Back could not restore the run.
+      // Outside the intro, an empty fragment means the run is too large for a link, so Back could not restore it.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },
   };
 }
 
-/**
- * Keeps the open full-page panel and the current run in sync with the browser's history. `ready` must call its callback
- * once the app is able to open share links.
- */
+/** Syncs the full-page panel and the run with browser history. `ready` calls back once share links can be opened. */
 export function followHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
   let restoring = false;
@@ -66,12 +61,10 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
     // Show the shared-link banner only for a followed link, not when navigating back to the user's own run.
     if (!isFollowed) actions.playSent(false);
   };
-  // Listen to `popstate`, which fires immediately, also when the user follows a link. That way the new URL is read
-  // before autosave can overwrite it with the current run's link.
+  // `popstate` fires at once, even when following a link, so the new URL is read before autosave can overwrite it.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
-    // Back or Forward changed nothing in the app, but the URL of this history entry holds an outdated playback
-    // position. Saving rewrites the URL.
+    // Back or Forward changed nothing in the app, but the URL has an old playback position. Saving rewrites it.
     if (changed === 'nothing') app.save();
     else if (changed === 'page') restore(app.save, page);
     else if (changed === 'opening') restore(actions.startOpening, page);

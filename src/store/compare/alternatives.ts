@@ -11,10 +11,7 @@ export interface Alternative {
   readonly run: Run;
 }
 
-/**
- * Everything needed to work out which run a change of mode would produce: the current run, plus the displayed service
- * and any mid-run mode switch.
- */
+/** The inputs needed to derive the run in another mode: the current run, the displayed service and any mid-run switch. */
 export interface AlternativesOrigin extends Switched {
   /** The service and key that the user chose to display, or null for the scenario's default. */
   readonly shown: Scenario['shown'] | null;
@@ -22,10 +19,7 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
-/**
- * The service that the page displays for `run`. Null if the run is invalid, or if the scenario schedules a mode switch
- * or a leadership transfer for that service.
- */
+/** The service displayed for `run`. Null if the run is invalid or schedules a mode switch or leader transfer for it. */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
@@ -40,10 +34,7 @@ function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
 /** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */
 export class Alternatives {
   private origin: AlternativesOrigin;
-  /**
-   * The modes other than the run's own. The first is the one that the dashboard charts for comparison. Empty if the
-   * run's mode cannot be changed.
-   */
+  /** The modes other than the run's own; the dashboard charts the first for comparison. Empty if the mode is fixed. */
   private readonly modes: readonly Mode[];
   private readonly known = new Map<number, Alternative | null>();
 

@@ -18,10 +18,7 @@ function switchedModeAt(run: Run, scenario: Scenario, playhead: Micros): State['
   return last?.kind === 'switch' && last.mode !== settings.mode ? last.mode : null;
 }
 
-/**
- * Returns the state to display for `run` before it has been simulated. If the run's scenario is invalid, `fallback` is
- * used instead.
- */
+/** Returns the state to display for `run` before it is simulated. Uses `fallback` if the run's scenario is invalid. */
 export function atRest(
   run: Run,
   fallback: Scenario,

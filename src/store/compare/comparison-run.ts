@@ -18,9 +18,7 @@ import { RunView } from '../run/run-view.ts';
 import { WantedReadings } from '../run/wanted-readings.ts';
 import type { Actions, State, Switched, TimelineResults } from '../state/state.ts';
 
-/**
- * The state fields for which each side-by-side run has its own value. All other fields are copied from the main store.
- */
+/** The state fields that each side-by-side run holds separately. All other fields are copied from the main store. */
 const OWN = [
   'run',
   'scenario',
@@ -95,8 +93,7 @@ export class ComparisonRun implements App {
         this.shownAt = frame.time;
         this.seekMs = 0;
         this.view.frames.latest = frame;
-        // When a new run has finished loading, publish the state that was held back for it, so that it appears together
-        // with the run's first frame.
+        // Once a new run has loaded, publish the state held back for it, so that it appears with the first frame.
         if (ended) this.publish(ended.held);
         this.view.frames.notify(frame);
         this.measure();
@@ -117,8 +114,7 @@ export class ComparisonRun implements App {
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
-      // The worker sends the data for the event log and the inspector along with each frame. Tell it which panel is now
-      // open, and request the current frame again to get that data.
+      // Event log and inspector data come with a frame, so tell the worker what is open and request the frame again.
       this.view.client.attend({ feed: panel === 'feed', inside: panel === 'inspector' });
       this.view.settledAt = -1;
       this.store.setState({ feed: null, inside: null });
@@ -179,10 +175,7 @@ export class ComparisonRun implements App {
     };
   }
 
-  /**
-   * Applies an intervention, or repairs all faults if it is null. `onResult` gets the new checkpoint, or null if
-   * nothing changed.
-   */
+  /** Applies an intervention (null repairs all faults). `onResult` gets the new checkpoint, or null if unchanged. */
   intervene(
     intervention: UntimedIntervention | null,
     onResult: (checkpoint: RunCheckpoint | null) => void,
@@ -227,8 +220,7 @@ export class ComparisonRun implements App {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // The user may have jumped back from the time `cameFrom`. `back` is true if they have not, or if playback has since
-    // returned to that time.
+    // True unless the user has jumped back from the time `cameFrom` and playback has not yet returned to it.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

@@ -1,7 +1,4 @@
-/**
- * Decides how many background runs the device can afford. Infers power saving from battery level, the save-data flag
- * and frame rate.
- */
+/** Device facts that limit the background runs. Battery, the save-data flag and frame rate reveal power saving. */
 
 /** The parts of `navigator` used. The last two are Chromium-only; `getBattery` needs a secure origin. */
 export interface Device {
@@ -16,9 +13,9 @@ interface Battery {
   readonly level: number;
 }
 
-/** Default threshold of Chrome's Energy Saver. */
+/** The battery level that counts as low: the default threshold of Chrome's Energy Saver. */
 const LOW_BATTERY = 0.2;
-/** Frame time above which the device is strained: between 17 ms (60 fps) and 33 ms (30 fps). */
+/** The device counts as overloaded if frames take longer than this. It lies between 17 ms (60 fps) and 33 ms (30 fps). */
 const SLOW_FRAME_MS = 25;
 /** Weight of each frame in the moving average of frame time. */
 const WEIGHT = 0.1;
@@ -75,8 +72,7 @@ export class PowerBudget {
     try {
       this.battery = (await this.device.getBattery?.()) ?? null;
     } catch {
-      // `getBattery` is forbidden in cross-origin frames. Ignore the error, as the power budget also works without the
-      // battery status.
+      // `getBattery` is forbidden in cross-origin frames. Ignore the error, since the battery status is optional.
     }
   }
 }

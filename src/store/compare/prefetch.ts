@@ -69,15 +69,11 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.prefetched = (checkpoint) => this.swap(checkpoint);
-    // Update `otherMode` (the chart data of the mode not selected) as part of every store change, so that it is never
-    // out of date and needs no render of its own.
+    // Update `otherMode` (the unselected mode's chart data) with every store change, so it needs no extra render.
     store.subscribe(() => this.publish());
   }
 
-  /**
-   * Call once per animation frame. Returns true for the first few frames after the user selects a prefetched mode;
-   * those frames are reserved for painting that mode's run.
-   */
+  /** Call once per frame. True for the few frames reserved for painting after the user selects a prefetched mode. */
   paints(): boolean {
     return this.paintFrames-- > 0;
   }
@@ -101,17 +97,13 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // While a new run is loading (`leaving`), the run summary `slice` still describes the old run. Ignore the mid-run
-    // mode switch that it reports.
+    // While a new run is loading (`leaving`), `slice` still describes the old run, so ignore its mode switch.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
   }
 
-  /**
-   * Simulates the run under the other modes in background workers, each catching up to the playhead. The device's power
-   * budget limits how many modes are simulated.
-   */
+  /** Simulates the other modes up to the playhead in background workers, as many as the device's power budget allows. */
   private work(elapsedMs: number): void {
     const { session, budget } = this;
     const state = this.store.getState();
@@ -178,18 +170,15 @@ export class ModePrefetcher {
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // No background worker has simulated the new run. Give it to one anyway, if the old run (`left`) is what the
-    // dashboard will compare it with: the current worker can then keep the old run.
+    // No background worker has simulated the new run. If the dashboard will compare it with the old run (`left`), give
+    // it to one anyway, so that the current worker can keep the old run.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
     return last;
   }
 
-  /**
-   * If a background worker has already simulated the run in `checkpoint`, makes that worker the one that drives the
-   * screen. Returns false if there is no such worker.
-   */
+  /** Puts on screen a background worker that has already simulated `checkpoint`'s run. Returns false if there is none. */
   private swap(checkpoint: RunCheckpoint): boolean {
     const { view } = this.session;
     const shown = view.client;

@@ -22,17 +22,11 @@ export class PrefetchedRun {
   client: EngineClient;
   /** `died`: the worker died and was restarted. Any other non-null value means the run failed. */
   trouble: 'died' | RunFailure | null = null;
-  /**
-   * The run being prefetched. Null until `follow` is called, and again just after this object has exchanged its worker
-   * for the one that was on screen.
-   */
+  /** The run being prefetched. Null before `follow` is called, and just after swapping workers with the displayed run. */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
   private picture: Partial<PrefetchedSnapshot> = {};
-  /**
-   * The simulated time of the latest frame from the worker. `settled` is true once the run summary for that frame has
-   * arrived too.
-   */
+  /** The simulated time of the worker's latest frame. `settled` is true once its run summary has arrived too. */
   private reached = { time: 0, settled: false };
   private playhead: Micros = 0;
   /** True if the last frame requested was at the playhead. */
@@ -94,10 +88,7 @@ export class PrefetchedRun {
     else client.load(checkpoint);
   }
 
-  /**
-   * Makes this background run follow the on-screen playback position (`playhead`). Call it once per animation frame.
-   * Each call advances the run by at most `stride` of simulated time.
-   */
+  /** Call once per animation frame to move this run towards `playhead`, by at most `stride` of simulated time. */
   catchUp(playhead: Micros, stride: Micros, elapsedMs: number): void {
     const { reached } = this;
     const isMoving = playhead !== this.playhead;
@@ -133,10 +124,7 @@ export class PrefetchedRun {
       : null;
   }
 
-  /**
-   * Called when this prefetched run goes on screen. In exchange, this object takes over the worker (`client`) and the
-   * latest summary of the run that was on screen before.
-   */
+  /** When this prefetched run goes on screen, takes over the previous run's worker (`client`) and latest summary. */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
     client.listener = this.listener;

@@ -18,8 +18,7 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // If the side-by-side run uses another strategy (a named preset of settings) than the main run, do not copy the main
-  // run's strategy to it. That difference is what is being compared.
+  // Do not copy the main run's strategy if this run uses another one: that difference is what is being compared.
   const isCompared = (path: string): boolean =>
     path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(

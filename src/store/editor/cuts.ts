@@ -11,10 +11,7 @@ const same = (a: readonly string[], b: readonly string[]): boolean =>
 /** One side of a partition. The smallest side is the one considered cut off. */
 export interface CutSide {
   readonly hosts: readonly string[];
-  /**
-   * Index of the entry in the partition's `groups` list that names this side. Null if no entry does, in which case the
-   * side is labelled with the names of its sites.
-   */
+  /** Index of the entry in the partition's `groups` that names this side, or null if it is named after its sites. */
   readonly group: number | null;
 }
 

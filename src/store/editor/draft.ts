@@ -38,10 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/**
- * Names the fields of the draft's case study that have lost items. An item is dropped when it refers to something that
- * the user has deleted from the draft.
- */
+/** Names the case study's fields that lost items because those referred to something deleted from the draft. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -109,7 +106,10 @@ export function knownPlaces(): readonly Site[] {
   return [...places.values()];
 }
 
-/** A built-in scenario's link between these sites, or else one with a typical in-city latency. */
+/**
+ * Returns a link for two sites: the one that a built-in scenario has between them, or else one with a typical in-city
+ * latency.
+ */
 export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
   const known = BUILT_IN.flatMap(({ fibres }) => fibres).find((fibre) =>
     [a, b].every((end) => end === fibre.a || end === fibre.b),
@@ -136,8 +136,7 @@ const PEOPLE = ['asha', 'ravi', 'meera'];
 function joinedDraft(name: string, source: string, places: readonly string[]): Scenario {
   const { clients, crowd, invariants, services } = structuredClone(builtIn(source)!);
   const { raft } = services['main']!;
-  // Drop `at`, which says where the background clients are placed, because it names hosts of the built-in scenario
-  // rather than of this draft.
+  // Drop `at` (the background clients' placement), as it names hosts of the built-in scenario, not of this draft.
   const { at: _, ...emptyCrowd } = crowd!;
   const phone = (id: string, site: string) => ({
     id,

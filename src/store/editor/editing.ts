@@ -22,10 +22,7 @@ export interface Editing extends DraftRevision, Unfolded {
   readonly future: readonly DraftRevision[];
   /** The field being typed in or the site being dragged. Consecutive changes to it are one undo step. */
   readonly field: string | null;
-  /**
-   * Removing an item in the editor also deletes the items that depend on it. This counts what the last removal deleted
-   * in that way.
-   */
+  /** Counts the dependent items that were deleted along with the item that the user last removed. */
   readonly took: RemovedCounts;
   /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
   readonly ran: Scenario | null;
@@ -33,15 +30,9 @@ export interface Editing extends DraftRevision, Unfolded {
 
 export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly store: StoreApi<Editing>;
-  /**
-   * Applies `change` to the draft. Consecutive changes with the same `field` form one undo step; with null, the change
-   * is a step of its own.
-   */
+  /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
-  /**
-   * Removes the item at the path `item` from the draft. The dependent items that are deleted along with it are counted
-   * in the editor's `took` field.
-   */
+  /** Removes the item at the path `item` from the draft. The editor's `took` counts the dependents deleted with it. */
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly leave: () => void;

@@ -189,8 +189,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   if (entry.kind === 'set') {
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
-    // Leave the entry unchanged if its path names no host or link. That is so for the admission rate, and for an
-    // invalid path, which validation should still report.
+    // Keep an entry whose path names no host or link: the admission rate, or a bad path that validation reports.
     if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
   }
@@ -206,14 +205,12 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // `hosts` lists Raft voters. Replace any deleted host in it with the host that the intervention targets
-      // (`where`), so that the list never becomes empty.
+      // `hosts` lists Raft voters. Replace a deleted one with the target host (`where`), so the list is never empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];
 }
 
-/** Returns an unused id of the form `stem-N`, such as `cable-3`. */
 export function freshId(items: readonly { readonly id: string }[], stem: string): string {
   const taken = new Set(items.map(({ id }) => id));
   let n = 1;

@@ -69,10 +69,7 @@ export interface InvalidName {
   readonly text: string;
 }
 
-/**
- * Rechecks a name that the editor rejected earlier, and returns what is still wrong with it. Null if the name is now
- * valid, or if the entity to be renamed was removed.
- */
+/** Rechecks a name that the editor rejected. Returns its problem, or null if it is now valid or its entity is gone. */
 export function invalidNameProblem(
   draft: Scenario,
   { thing: entity, text }: InvalidName,

@@ -52,7 +52,10 @@ function fittedClient(client: ClientSettings, { hosts, initial }: ServiceSetting
   };
 }
 
-/** Drops deleted wallets from a workload. If none remain, uses the service's first wallet, or returns null. */
+/**
+ * Drops deleted wallets from a workload. If that leaves none, uses the service's first wallet; returns null if the
+ * service has no wallet.
+ */
 function fittedWorkload(
   { keys, weights, ...rest }: Workload,
   initial: ServiceSettings['initial'],
@@ -148,7 +151,6 @@ export function withHosts(draft: Scenario, id: string, hosts: readonly string[])
   const settings = draft.services[id];
   if (!settings) return draft;
   const left = renameHostsInService(settings, (host) => (hosts.includes(host) ? host : null));
-  // If no initial voter is left, make all hosts voters.
   const voters = left.raft?.members?.length === 0 && {
     raft: { ...left.raft, members: [...hosts] },
   };
@@ -230,10 +232,7 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/**
- * Returns a copy of the record with one key renamed but kept in the same position. The order matters, because the UI
- * shows the first service.
- */
+/** Copies the record with one key renamed in place. Order matters, because the UI shows the first service. */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),

@@ -8,10 +8,7 @@ export type Rename = (id: string) => string | null;
 
 type List = 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'services';
 
-/**
- * Maps each scenario field that refers to something by id to the list where that id is defined. For example, a `site`
- * field holds an id from the `sites` list.
- */
+/** Maps each scenario field that holds an id, such as `site`, to the list that defines that id, such as `sites`. */
 const NAMING: Readonly<Partial<Record<string, List>>> = {
   site: 'sites',
   a: 'sites',
@@ -32,10 +29,7 @@ const NAMING: Readonly<Partial<Record<string, List>>> = {
 const fieldOf = (steps: readonly string[]): string =>
   steps.findLast((step) => !/^\d+$/.test(step)) ?? '';
 
-/**
- * Replaces each strategy setting with the result of `now`. Strategies left empty are removed, as are references to
- * them.
- */
+/** Replaces each strategy setting with what `now` returns. Removes strategies left empty, and references to them. */
 export function mapStrategySettings(
   draft: Scenario,
   now: (setting: Setting, all: readonly Setting[]) => readonly Setting[],
@@ -60,10 +54,7 @@ export function mapStrategySettings(
   };
 }
 
-/**
- * Applies `rename` to a setting's value, which may be one id or a list of ids. Ids that it maps to null are removed.
- * Returns null if that removes every id.
- */
+/** Applies `rename` to a value that is an id or a list of ids, dropping those mapped to null. Null if all are dropped. */
 function renamed(value: Setting['value'], rename: Rename): Setting['value'] | null {
   if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
   const left = value.flatMap((item) => (typeof item === 'string' ? rename(item) : item) ?? []);
@@ -147,8 +138,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // Settings apply to keys by name prefix. Check whether the prefix that matches the key's new name (`joins`) already
-    // has this setting with the same value.
+    // Check whether the key-name prefix that matches the new name (`joins`) already has this setting and value.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -171,10 +161,7 @@ export function renameKeyInStrategies(
   });
 }
 
-/**
- * If the setting at `path` names a data key (e.g. `clients.asha.key`), returns the id of the service that holds that
- * key. Otherwise returns undefined.
- */
+/** If the setting at `path` names a key (e.g. `clients.asha.key`), returns the id of the service that holds it. */
 function serviceOfKeyAt(
   { clients, shown }: Scenario,
   path: string,
@@ -208,8 +195,7 @@ function indexAfterEdit(
   if (stays && isSame(item, after[at])) return at;
   const place = after.findIndex((other) => isSame(item, other));
   if (place >= 0) return place;
-  // The item is no longer in the list. If the list's length is unchanged, assume that it was edited in place; otherwise
-  // it was removed.
+  // The item is gone from the list. Assume it was edited in place if the length is unchanged, and removed otherwise.
   return stays ? at : null;
 }
 

@@ -45,8 +45,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Keep settings that are not about a service. Also keep a strategy's own list of `hosts` for a service, because it
-    // may add a host that the service does not otherwise have.
+    // Keep non-service settings, and a strategy's own `hosts` list, which may add a host that the service lacks.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -30,10 +30,7 @@ const isListed = (list: string): list is Listed => LISTED.some((each) => each ==
 
 const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
 
-/**
- * Returns which of the editor's expanded items stay expanded when `draft` changes to `next`. Items are identified by
- * list index, so those whose index has shifted are collapsed.
- */
+/** The editor items that stay expanded when `draft` changes to `next`. Those whose list index shifts are collapsed. */
 export function stillUnfolded(
   unfolded: ReadonlySet<string>,
   draft: Scenario,
@@ -54,10 +51,7 @@ export function stillUnfolded(
 
 export interface Unfolding {
   readonly unfold: (path: string, open: boolean) => void;
-  /**
-   * Collapses every list item in the scenario editor, but leaves the sections that contain them open. Called when
-   * another scenario replaces the draft.
-   */
+  /** Collapses the editor's list items but leaves their sections open. Called when another scenario is loaded. */
   readonly foldItems: () => void;
   /** Expands the section and item that contain a field, and focuses the field. */
   readonly goTo: (path: string) => void;

@@ -1,6 +1,4 @@
-/**
- * Searches random runs in a worker until an injected bug violates a property, then plays that run up to the violation.
- */
+/** Searches random runs in a worker until an injected bug violates a property, then plays that run to the violation. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart } from '../../engine/index.ts';
@@ -46,7 +44,9 @@ const BEFORE: Micros = 2_000_000;
 const isOf = ({ seed, settings }: Run, { run }: BugSearchResult): boolean =>
   seed === run.seed && isSameRunPart(settings, run.settings);
 
-/** Pauses playback at the violation, unless the run is replaced first. */
+/**
+ * Pauses playback when it reaches the violation that the bug search found (`caught`), unless the run is replaced first.
+ */
 function holdAt(app: App, caught: BugSearchResult, story: string): void {
   let shown = false;
   const stop = app.store.subscribe(({ run, playhead, replaying }) => {

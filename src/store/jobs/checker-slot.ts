@@ -28,7 +28,7 @@ export class CheckerSlot {
       this.line = line;
       return (question) => line.ask(question);
     } catch {
-      // The browser could not start a worker.
+      // This runs if the browser could not start a worker.
       queueMicrotask(fail);
       return () => undefined;
     }

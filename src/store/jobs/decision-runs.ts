@@ -11,10 +11,7 @@ export interface GridState {
   readonly plan: GridPlan | null;
   /** Results by consistency level and failure case; null until a cell's first run finishes. */
   readonly cells: readonly (readonly (CellSummary | null)[])[];
-  /**
-   * How many seeded runs are complete in every cell of the grid. It stays 0 until there are enough of them to show
-   * preliminary results.
-   */
+  /** The number of runs complete in every grid cell. It stays 0 until there are enough for preliminary results. */
   readonly runs: number;
   readonly done: number;
   readonly status: RunsStatus;
@@ -65,8 +62,7 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
     clearTimeout(timer);
     timer = undefined;
     const least = Math.min(...figures.flat().map(unbroken));
-    // While runs are still in progress, show results from only the first `FIRST_LOOK_RUNS` seeds. Updating them after
-    // every run would make the recommendation flicker.
+    // Until all runs finish, show only the first `FIRST_LOOK_RUNS` seeds, so the recommendation does not flicker.
     const isLooking = status === 'running' && least < seeds;
     const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
     const cells = figures.map((row) =>

@@ -43,7 +43,6 @@ export interface DiagramSettings {
 }
 
 export interface DiagramStoreState extends DiagramSettings {
-  /** The latest diagram, or null if there is none yet. */
   readonly woven: Diagram | null;
   /** How far the worker has simulated towards the requested diagram; null when done. */
   readonly reached: Micros | null;
@@ -79,10 +78,7 @@ const FRESH: DiagramSettings = {
   guests: [],
 };
 
-/**
- * Returns the clients that get their own row in the space-time diagram. That is all of them if they fit, and otherwise
- * those that the user controls.
- */
+/** The clients that get a row in the space-time diagram: all of them if they fit, otherwise those the user controls. */
 export function diagramClients(scenario: Scenario): readonly number[] {
   const { clients } = scenario;
   const most = Math.max(LEAST_PEOPLE, MOST_LINES - mainService(scenario).hosts.length);
@@ -104,10 +100,7 @@ export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(pl
 /** Time shown after the last activity, to include its effects. */
 const LINGERS: Micros = 1_000_000;
 
-/**
- * If the run has been idle for a long time, returns a time just after its last activity, so that the diagram can end
- * there and still show that activity. Otherwise returns null.
- */
+/** If the run has long been idle, returns a time just after its last activity, for the diagram to end at. Else null. */
 export function lastScene({ playhead, run, scenario, slice }: Now): Micros | null {
   const asked = slice.operations.at(-1);
   if (asked?.outcome === null) return null;
@@ -118,10 +111,7 @@ export function lastScene({ playhead, run, scenario, slice }: Now): Micros | nul
   return playhead - last > REACH / 2 ? last + LINGERS : null;
 }
 
-/**
- * Returns the time at which the space-time diagram ends. If the user seeks back to a time that the diagram already
- * shows, the end does not move.
- */
+/** Returns the end time of the space-time diagram. Seeking back to a time that it already shows does not move the end. */
 function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
   const { playhead } = now;
   const last = shownUntil(now);
@@ -133,10 +123,7 @@ function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
 }
 
 const MOST_DEATHS = 3;
-/**
- * The worker is considered hung if it sends no message for this long. The limit is generous because the worker sends
- * nothing while it builds a diagram.
- */
+/** The worker counts as hung after this much silence. The limit is generous, as it is silent while building a diagram. */
 const SILENCE_MS = 10_000;
 /** Maximum pause between diagram requests. The pause grows with the time the last diagram took. */
 const REST_MAX_MS = 800;
@@ -146,10 +133,7 @@ class DiagramRequester {
   private readonly store: StoreApi<DiagramStoreState>;
   private readonly openChannel: OpenDiagramWorker;
   private readonly wallMs: () => number;
-  /**
-   * The channel to the diagram's worker. Null before the first request and after the worker has crashed; the next
-   * request then starts a new worker.
-   */
+  /** The channel to the diagram's worker. Null at first and after a crash; the next request then starts a new worker. */
   private line: DiagramChannel | null = null;
   private deaths = 0;
   private run: Run | null = null;
@@ -183,7 +167,6 @@ class DiagramRequester {
   }
 
   private connect(): DiagramChannel {
-    // Ignore messages from a worker that was closed or replaced.
     const line = this.openChannel(
       (message) => {
         if (this.line === line) this.onMessage(message);
@@ -209,10 +192,7 @@ class DiagramRequester {
     this.silence = setTimeout(() => this.restartWorker(), SILENCE_MS);
   }
 
-  /**
-   * Refreshes the diagram as the run advances. Between refreshes it waits twice as long as the previous refresh took,
-   * to leave CPU time for the simulation.
-   */
+  /** Refreshes the diagram as the run advances. To spare the CPU, it waits twice as long as the last refresh took. */
   follow(): void {
     if (this.asked !== null || this.resting !== undefined) return;
     const wait = this.restsUntilMs - this.wallMs();
@@ -318,10 +298,10 @@ function createDiagramStore(
   };
 }
 
-/** Time shown after a violation, to include its effects. */
+/** How much simulated time the diagram shows after a violation, so that its effects are included. */
 const AFTERWARDS: Micros = 100_000;
 
-/** Points the diagram at the operations that prove a violation. Null makes it follow the run again. */
+/** Makes the diagram show the operations that prove `violation`. With null, it follows the run again. */
 export function focusDiagramOn(app: App, violation: FoundViolation | null): void {
   const { set } = diagramStoreOf(app);
   if (!violation) {

@@ -34,7 +34,6 @@ export interface HistoryCheckState {
   readonly file: File | null;
   /** Null when no check is running. */
   readonly progress: HistoryCheckProgress | null;
-  /** True if the user cancelled, so the results are incomplete. */
   readonly stopped: boolean;
   readonly failure: CheckFailure | null;
   /** Results in file order, keeping only the first few for each outcome (such as ok or violated). */
@@ -44,10 +43,7 @@ export interface HistoryCheckState {
   readonly chosen: number | null;
   /** The position of the history whose details the user last viewed before going back to the list of histories. */
   readonly left: number | null;
-  /**
-   * The selected history is checked a second time to produce its detailed report. This is the progress of that check,
-   * or null if it is not running.
-   */
+  /** Progress of the second check of the selected history, which produces its detailed report; null if not running. */
   readonly again: HistoryCheckProgress | null;
   /** The properties that the selected history satisfies and violates; null until known. */
   readonly promises: HistoryReport | null;
@@ -185,10 +181,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   };
 }
 
-/**
- * The data model (such as register or set) that the history was checked against, if the checker had to infer it. Null
- * if a model was specified, in which case `fits` is empty.
- */
+/** The data model (such as register or set) that the checker inferred for the history, or null if one was specified. */
 function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
   const model = judged.kind === 'history' ? judged.judgement.model : null;
   return fits.find((each) => each === model) ?? null;

@@ -36,10 +36,7 @@ export interface OperateState {
     readonly plan: BatteryPlan | null;
     readonly incidents: Incidents;
   } | null;
-  /**
-   * Progress of the search for faults that break `run`. `goals` has one entry for each kind of harm in `GOALS`
-   * (violation, lost write, outage), in that order.
-   */
+  /** Progress of the search for faults that break `run`, for each kind of harm in `GOALS`, in that order. */
   readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
 }
 

@@ -38,8 +38,7 @@ function checkInputs(app: App): CheckInputs {
   const { slice, scenario } = state;
   const { operations, time: now, cuts, faults } = slice;
   const replicas = app.frame()?.replicas ?? [];
-  // Only the displayed service (`main`) can have had its mode switched, so every other service still has the mode given
-  // in the scenario.
+  // Only the displayed service (`main`) can have switched mode, so the others keep their mode from the scenario.
   const { id: main } = mainServiceOf(scenario);
   const mode = (id: string): Mode =>
     id === main ? currentMode(state) : scenario.services[id]!.mode;

@@ -29,10 +29,7 @@ export async function sendOperations(
   }
 }
 
-/**
- * Exports the current run's operation history as a file in `format`. The promise rejects if the checker worker fails or
- * cannot start.
- */
+/** Exports the current run's operation history as a file. Rejects if the checker worker fails or cannot start. */
 export async function runFile(
   app: App,
   format: WrittenFormat,

@@ -4,10 +4,7 @@ import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/
 import type { TraceFormat, TraceNames } from '../../worker/space-time/messages.ts';
 import type { App } from '../state/app.ts';
 
-/**
- * Exports a trace of the run up to the playback position. The start time `from` is used only by the ShiViz format.
- * Rejects if replaying the run fails.
- */
+/** Exports the run's trace up to the playhead; only ShiViz uses the start time `from`. Rejects if the replay fails. */
 export async function traceFile(
   app: App,
   format: TraceFormat,

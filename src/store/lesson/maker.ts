@@ -1,7 +1,4 @@
-/**
- * Turns a run and a teacher's notes into a lesson. Wrong quiz answers come from replays with other modes and
- * partitions.
- */
+/** Turns a run and a teacher's notes into a lesson. Wrong quiz answers come from other modes and partitions. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import {
@@ -75,7 +72,7 @@ const OF_RUN = [
  * so the request has ended by then.
  */
 export const SHORTEST_END: Micros = 1_200_000;
-/** Maximum idle time played after an intervention. The rest is skipped. */
+/** The longest idle time that a lesson plays after an intervention. The rest is skipped. */
 const LONGEST_WAIT: Micros = 4_000_000;
 
 const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
@@ -98,10 +95,7 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
     acts: interventions.filter((act) => act.at === at),
   }));
 
-/**
- * Lists the metrics that a lesson can ask the learner to predict. Metrics about clients that send a request at or after
- * the time `from` come first.
- */
+/** The metrics that a learner can be asked to predict; first those of clients that send a request at or after `from`. */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>
     act.kind === 'invoke' && act.at >= from
@@ -157,8 +151,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly P
   );
   const conditions = sorted.map((value): Condition => [reading, 'is', value]);
   if (known.length === 1) {
-    // Only the correct value is known, so there are no other values to offer as wrong answers. Offer "less than that"
-    // and "more than that" instead.
+    // No other values are known that could serve as wrong answers, so offer "less than" and "more than" instead.
     if (typeof own === 'number' && own > 0) conditions.unshift([reading, '<=', own - 1]);
     conditions.push([reading, '>=', typeof own === 'number' ? own + 1 : 0]);
   }
@@ -192,10 +185,7 @@ function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly 
 
 const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly LessonReadings[]>>>();
 
-/**
- * Measures the metric `name` at the given moments of the runs (`sittings`). Results are cached, so that editing the
- * lesson's text does not simulate the runs again.
- */
+/** Measures the metric `name` at these moments of the runs. Results are cached, so that text edits rerun nothing. */
 function read(
   open: OpenExaminer,
   material: LessonSourceRun,

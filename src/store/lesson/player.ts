@@ -39,10 +39,7 @@ const isRemark = (step: LessonStep): boolean =>
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/**
- * True if the simulation must keep playing during this step's exercise. It need not if the learner may only change the
- * consistency mode (`rule`).
- */
+/** True if the step's exercise needs the simulation to play, i.e. it allows more than changing the mode (`rule`). */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -51,18 +48,12 @@ export class Player {
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /**
-   * The lesson and step that this player last wrote to the app state. If the app state now holds another one, it was
-   * changed by opening a link.
-   */
+  /** The lesson and step that this player last wrote to the app state. A mismatch means that a link was opened. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /**
-   * An answer to the CAP proof exercise that arrived in a share link. It is kept here until the exercise's answers have
-   * been graded, and is then replayed.
-   */
+  /** An answer to the CAP proof exercise from a share link. It is replayed once the exercise's answers are graded. */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -92,10 +83,7 @@ export class Player {
     this.go(step);
   }
 
-  /**
-   * Previews a lesson that the user is writing. Saves the current run and playhead, so that leaving the preview can
-   * return to them and to the lesson form.
-   */
+  /** Previews a lesson that the user is writing. Saves the run and playhead, so that leaving can restore them. */
   tryOut(lesson: Lesson): void {
     const { run, playhead } = this.app.store.getState();
     this.start({ lesson, step: 0 });
@@ -199,8 +187,7 @@ export class Player {
     const stop = this.beside(direction);
     if (stop) {
       const step = stop.lesson.steps[stop.step]!;
-      // When moving forward to a lesson step that has only text, leave the current run on screen, because the text
-      // comments on that run.
+      // When moving forward to a text-only step, keep the current run on screen, because the text comments on it.
       const { lesson, solution, step: here } = this.now;
       const isAfter =
         direction > 0 && stop.lesson === lesson && (solution !== null || stop.step > here + 1);
@@ -214,10 +201,7 @@ export class Player {
     else this.leave();
   }
 
-  /**
-   * Opens a lesson, unless it is already open. A worker then simulates each step in advance, to compute its results and
-   * the right answer to its question.
-   */
+  /** Opens a lesson, unless already open. A worker then precomputes each step's results and correct answer. */
   private loadLesson(lesson: Lesson, talk: number): void {
     if (lesson === this.now.lesson && !this.now.unplayable) {
       this.store.setState({ talk });
@@ -241,10 +225,7 @@ export class Player {
     this.endWalk = close;
   }
 
-  /**
-   * Goes to the lesson step at `index`. If `keep` is true, the current run stays on screen instead of the step's own,
-   * e.g. while the learner attempts an exercise.
-   */
+  /** Goes to lesson step `index`. With `keep`, the current run stays on screen, e.g. during an exercise attempt. */
   private go(index: number, keep = false): void {
     const { store, actions } = this.app;
     const { lesson, scenes, talk, visit } = this.now;
@@ -304,10 +285,7 @@ export class Player {
     }
   }
 
-  /**
-   * After a lesson step is over and graded, reruns it with other random seeds to check whether its prediction question
-   * still has the same answer.
-   */
+  /** Reruns a finished lesson step with other seeds, to check that its prediction question keeps the same answer. */
   private trySeeds(): void {
     const { lesson, step, phase, marks } = this.now;
     const right = marks[step]?.right[0];
@@ -359,8 +337,7 @@ export class Player {
 
   private onAppChange(now: State, before: State): void {
     if (this.isActing) return;
-    // Sync in a microtask, because opening a share link sets the lesson first and the lesson's run only just
-    // afterwards.
+    // Sync in a microtask, because opening a share link sets the lesson just before it sets the lesson's run.
     if (now.lesson !== before.lesson) queueMicrotask(() => this.syncWithApp());
     if (now.lesson !== this.place || !this.now.lesson || this.now.unplayable) return;
     const { actions } = this.app;
@@ -368,8 +345,7 @@ export class Player {
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    // A keyboard shortcut can restart the run, or move playback past the end of the lesson step. In the first case,
-    // play the lesson step again. In the second, seek back to its end.
+    // A shortcut can restart the run or move past the lesson step's end. Replay the step, or seek back to its end.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);

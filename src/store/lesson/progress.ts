@@ -31,10 +31,7 @@ export interface Attempt {
   /** Index of the option that the user predicted, or null. */
   readonly chosen: number | null;
   readonly seeds: { readonly same: number; readonly runs: number } | null;
-  /**
-   * The latest results of the learner's run: its metrics (`readings`), and whether it follows the exercise's rules
-   * (`conduct`).
-   */
+  /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
   readonly live: { readonly readings: LessonReadings; readonly conduct: ExerciseConduct } | null;
   /** The run and time at which the exercise's goal was met. Cleared when that run leaves the screen. */
   readonly solution: { readonly run: Run; readonly playhead: Micros } | null;
@@ -42,10 +39,7 @@ export interface Attempt {
   readonly cells: readonly SettingsOutcome[] | null;
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly tried: readonly number[];
-  /**
-   * The CAP proof compares two executions, one with a payment and one without. This is the one that the map currently
-   * shows.
-   */
+  /** Which of the CAP proof's two executions, with or without a payment, the map currently shows. */
   readonly world: ProofWorld | null;
 }
 

@@ -33,8 +33,7 @@ export function referee({
     if (isWaiting || (asked?.run === run && asked.playhead === playhead)) return;
     asked = { run, playhead };
     isWaiting = true;
-    // Simulate until `playhead + 1`, because an intervention that the user has just made is scheduled one microsecond
-    // after the playhead.
+    // Simulate until `playhead + 1`, because the user's latest intervention is scheduled 1 µs after the playhead.
     const sitting = { run, until: playhead + 1, shown: scene.shown };
     line.ask({ kind: 'read', names, sitting, before: scene.before });
   };

@@ -83,13 +83,12 @@ export class Director {
 
   event(event: OpeningEvent): void {
     if (!this.opening) return;
-    // Ignore user actions while the worker is busy, because they act on a displayed frame. A press of Next (`proceed`)
-    // is remembered and handled later.
+    // Ignore user actions while the worker is busy, as they need a displayed frame. Next (`proceed`) is deferred.
     if (event.kind !== 'tick' && this.session.busy) {
       if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;
     }
-    // If the user is viewing an earlier time, the first button press only returns to the present.
+    // If the user is viewing an earlier time, a button press only returns to the present and does nothing else.
     if (event.kind !== 'reread' && leaveMoment(this.store, this.session)) return;
     const { scenario, reducedMotion, led } = this.store.getState();
     const { opening, effects } = reduceOpening(this.opening, event, {

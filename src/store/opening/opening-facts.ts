@@ -73,10 +73,7 @@ export function commonValue(signs: readonly (number | null)[]): number | null {
   return signs.every((value) => value === first) ? first : null;
 }
 
-/**
- * Updates the facts that the guided intro reports (such as the leader and the payments' outcomes) from a new run
- * summary. `signs` holds the value that each replica shows at that time.
- */
+/** Updates the facts that the guided intro reports, such as the leader. `signs` holds each replica's shown value. */
 export function updateOpeningFacts(
   facts: OpeningFacts,
   part: OpeningPart,

@@ -1,7 +1,4 @@
-/**
- * The guided intro's steps. Each plays to a set time, then waits for its caption to be read and for any prompted
- * action.
- */
+/** The guided intro's steps. Each plays to a set time, then waits for the user to read its caption and act if asked. */
 import type { Micros } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
@@ -21,8 +18,8 @@ export interface OpeningScriptStep {
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
   /**
-   * How much simulated time this intro step plays. The intro shows the same events in two modes; 'same-moment' plays
-   * until the time at which it stopped in the first mode.
+   * How much simulated time this step plays. The intro plays its events in two modes; with 'same-moment', the replay in
+   * the second mode stops where the first one did.
    */
   readonly plays: Micros | 'same-moment';
   /**
@@ -30,7 +27,10 @@ export interface OpeningScriptStep {
    * With Infinity, it stays until the user presses a button.
    */
   readonly reads: number;
-  /** An extra condition for ending the step, checked once its simulated time has been played. */
+  /**
+   * An extra condition for ending this step of the guided intro. It is checked after the step's simulated duration has
+   * elapsed.
+   */
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
 }
 

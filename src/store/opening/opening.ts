@@ -21,10 +21,7 @@ export const REWIND_MS = 600;
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
 
-/**
- * A point in the guided intro that undo can return to. One is saved whenever the intro asks the user to act or waits
- * for the presenter.
- */
+/** An undo point in the guided intro, saved whenever the intro asks the user to act or waits for the presenter. */
 interface Checkpoint {
   readonly stage: number;
   readonly playhead: Micros;
@@ -43,15 +40,9 @@ export interface Opening {
   readonly extensions: number;
   readonly part: OpeningPart;
   readonly facts: OpeningFacts;
-  /**
-   * The guided intro plays the same events under two consistency modes. This is the simulated time at which the first
-   * of those two runs ended.
-   */
+  /** The guided intro plays the same events in two modes. This is the simulated time at which the first run ended. */
   readonly sameMoment: Micros;
-  /**
-   * The time of client Asha's second payment in the guided intro. When the intro replays the run under the other
-   * consistency mode, it starts just before this time.
-   */
+  /** When client Asha makes her second payment in the intro. The replay in the other mode starts just before this. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -80,15 +71,9 @@ export type OpeningEffect =
   | { readonly kind: 'repair-all' }
   /** Replay the same interventions in the other mode, starting at `from`. */
   | { readonly kind: 'replay'; readonly mode: Mode; readonly from: Micros }
-  /**
-   * Rewind to an earlier point at which the guided intro asked the user to act, and discard the interventions made
-   * since.
-   */
+  /** Rewind to an earlier prompt of the guided intro, and discard the interventions made since then. */
   | { readonly kind: 'go-back'; readonly to: Micros; readonly rule: 'first' | 'same' }
-  /**
-   * Used instead of animation when the user prefers reduced motion: jump ahead to the next network hop of the messages
-   * in flight.
-   */
+  /** With reduced motion, replaces animation by a jump to the next network hop of the messages in flight. */
   | { readonly kind: 'hop' }
   | { readonly kind: 'notice'; readonly notice: Notice };
 

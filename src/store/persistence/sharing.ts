@@ -18,7 +18,7 @@ function beginning({ scenario, run }: State): Micros {
   return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;
 }
 
-/** Lead-in before the first intervention, so that the viewer sees it happen. */
+/** Playback of a shared link starts this long before the first intervention, so that the viewer sees it happen. */
 const BEFORE_FIRST: Micros = 500_000;
 
 /** Where playback starts for a link's recipient: just before the first intervention. */

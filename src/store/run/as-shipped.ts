@@ -44,7 +44,9 @@ function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
   });
 }
 
-/** One comparison per service. Empty if the run is invalid. */
+/**
+ * Compares this app's default settings with the real systems' defaults, for each service. Empty if the run is invalid.
+ */
 export function compareDefaults(run: Run): readonly DefaultsComparison[] {
   const shipped = numbersOf(run, true);
   const own = asShippedExceptions(run);

@@ -48,10 +48,7 @@ const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   run.interventions.length === 0 &&
   SYSTEM.some((part) => !isSamePart(part, next, run));
 
-/**
- * Comparator that puts the oldest node of the branch tree first, judged by the id of its earliest saved branch. A node
- * without any saved branch comes last.
- */
+/** Sorts branch tree nodes oldest first, by the id of their earliest saved branch. Nodes without one come last. */
 const byAge = (a: Line, b: Line): number =>
   (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
 
@@ -83,7 +80,7 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   return lines;
 }
 
-/** Orders the branches as tree rows: each comes after its parent, with later forks first. */
+/** Orders the branches as the rows of a tree: each comes after its parent, and branches that forked later come first. */
 export function branchTree(
   run: Run,
   frontier: Micros,
@@ -105,7 +102,7 @@ export function branchTree(
   return placed;
 }
 
-/** The distinct off-screen branches, oldest first, for inclusion in a share link. */
+/** The distinct timeline branches other than the one being shown, oldest first, for inclusion in a share link. */
 export function otherBranches(
   run: Run,
   frontier: Micros,
@@ -118,12 +115,9 @@ export function otherBranches(
   });
 }
 
-/** Interventions that are in only one of two runs, or in both at different times. */
+/** The differences between two runs: interventions that are in only one of them, or in both at different times. */
 export interface RunDifference {
-  /**
-   * The first of the fields scenario, mode, settings and seed in which the two runs differ. Null if they differ at most
-   * in their interventions.
-   */
+  /** The first of these fields in which the two runs differ. Null if they differ at most in their interventions. */
   readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
   readonly here: readonly Intervention[];
   readonly there: readonly Intervention[];

@@ -24,7 +24,7 @@ export interface InjectedBugGroup {
   readonly names: readonly InjectedBugName[];
   /** The enabled bug. Null if there is none, or if this group's protocol is not the one running. */
   readonly on: InjectedBugName | null;
-  /** The mode to switch to when enabling one of these bugs. Null if the protocol is already running. */
+  /** The mode to switch to when enabling one of these bugs. Null if the current mode already uses their protocol. */
   readonly rule: Mode | null;
 }
 
@@ -57,10 +57,7 @@ const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =
       (!isOfPaxos(bug) || offersPaxos(scenario)),
   );
 
-/**
- * The mode and consistency levels that enable Paxos, which a Paxos bug needs. Null for other bugs, or if Paxos is
- * already enabled.
- */
+/** The mode and consistency levels that turn on Paxos for a Paxos bug. Null for other bugs, or if it is already on. */
 export function paxosSetupFor(
   run: Run,
   name: InjectedBugName | null,
@@ -80,7 +77,10 @@ export function paxosSetupFor(
 const path = (service: string, protocol: BugProtocol): string =>
   `services.${service}.${protocol}.bug`;
 
-/** Bugs by protocol, the running one first. Other protocols are listed only if the mode is switchable. */
+/**
+ * Groups the injectable bugs by protocol, starting with the protocol in use. Other protocols are listed only if the
+ * mode can be switched.
+ */
 export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return [];
@@ -96,8 +96,7 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
       const on = (said.find((bug) => bug !== undefined) ?? null) as InjectedBugName | null;
       return [{ ...group, on, rule: null }];
     }
-    // These bugs are in a protocol that the run is not using. Offer to switch to a mode, such as CP, in which they take
-    // effect.
+    // These bugs are in a protocol that the run is not using, so offer to switch to a mode in which they take effect.
     const mode = bugs[0]?.profile.modes[0] ?? null;
     return settings.switchable === true && mode && MODES.includes(mode)
       ? [{ ...group, on: null, rule: mode }]

@@ -18,10 +18,7 @@ export interface ControlOption {
 
 /** A set of mutually exclusive options: a case study's row of modes or strategies, or one slider. */
 export interface Control {
-  /**
-   * The id of the slider that this control represents. Null if it is instead the row of buttons that selects a mode or
-   * strategy.
-   */
+  /** The id of this control's slider, or null for the row of buttons that selects a mode or strategy. */
   readonly slider: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
@@ -30,10 +27,7 @@ export interface Control {
   readonly original?: Scenario | undefined;
 }
 
-/**
- * A case study as the app shows it. Its scenario may be a modified copy of a built-in one, in which case `original`
- * holds the unmodified scenario.
- */
+/** A case study as the app shows it. If its scenario is a modified built-in one, `original` holds the unmodified one. */
 export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
@@ -74,10 +68,7 @@ function choicesOf(
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/**
- * The modes or strategies offered for side-by-side comparison. Uses the list defined for the displayed key if there is
- * one, then the case study's list, and otherwise all modes.
- */
+/** The modes or strategies to compare side by side: the displayed key's list, else the case study's, else all modes. */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
@@ -114,10 +105,7 @@ const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
     settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
   );
 
-/**
- * Returns the default value of the scenario field at `path`. The field has this value whenever the control's selected
- * option does not set it.
- */
+/** Returns the default value of the scenario field at `path`, used when the control's selected option does not set it. */
 const usualValue = (control: Control, path: string): unknown =>
   valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
 
@@ -133,8 +121,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
-    // Look in the run's settings before the resolved scenario, because a timeline entry that has been turned off is
-    // missing from the scenario.
+    // Check the run's settings first, because a timeline entry that is turned off is missing from the scenario.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
@@ -155,10 +142,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   return [marked, whole].find(({ length }) => length === 1)?.[0];
 }
 
-/**
- * Returns the setting changes and the mode to apply when the user picks `option` in `control`. What the other controls
- * have selected is left as it is.
- */
+/** Returns the setting changes and mode to apply when the user picks `option`. Other controls keep their selections. */
 export function changesTo(
   control: Control,
   option: ControlOption,
@@ -174,8 +158,8 @@ export function changesTo(
   // happen when a custom scenario reuses a case study's controls.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // A run has only one strategy, so choosing another drops all of the old one's settings (`before`). `staying` holds
-  // those that this control does not govern, which are kept as individual settings.
+  // Choosing another strategy drops the settings of the old one (`before`). `staying` lists those that this control
+  // does not govern; they are kept as individual settings.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

@@ -8,10 +8,7 @@ export type Decision = Scenario['timeline'][number] & { readonly id: string; rea
 const isDecision = (entry: Scenario['timeline'][number]): entry is Decision =>
   entry.id !== undefined && entry.by !== undefined;
 
-/**
- * Returns the operator decisions in the run's timeline, which are the entries with an `id` and a `by`. Disabled ones
- * are included, and the order is the scenario's.
- */
+/** Returns the timeline's operator decisions (entries with `id` and `by`) in scenario order, including disabled ones. */
 export function decisionsOf(run: Run): Decision[] {
   const written = writtenScenario(run);
   return written.ok ? written.value.timeline.filter(isDecision) : [];

@@ -2,10 +2,7 @@
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
 export class FallbackRuns {
-  /**
-   * The checkpoints to fall back to after a crash. One is saved before the current run was loaded, and one before the
-   * latest intervention.
-   */
+  /** Checkpoints to fall back to after a crash: from before this run was loaded, and before the last intervention. */
   private tapes: readonly RunCheckpoint[] = [];
   private fresh: RunCheckpoint | null;
 
@@ -13,18 +10,12 @@ export class FallbackRuns {
     this.fresh = fresh;
   }
 
-  /**
-   * Remembers the current run (`before`) as the one to fall back to if its replacement crashes. Call this before
-   * loading another run.
-   */
+  /** Remembers the current run (`before`) to fall back to if its replacement crashes. Call it before loading a run. */
   load(before: RunCheckpoint | null): void {
     this.tapes = before ? [before] : [];
   }
 
-  /**
-   * Remembers the run as it is before an intervention (`before`), to fall back to if the intervention crashes it. Call
-   * this before applying the intervention.
-   */
+  /** Call before an intervention. Remembers the run (`before`), to fall back to if the intervention crashes it. */
   act(before: RunCheckpoint): void {
     this.tapes = [...this.tapes.slice(0, 1), before];
   }

@@ -16,7 +16,7 @@ export function crossingNow({ latency }: Fibre, fault: FibreFault | undefined): 
   return (fault.stormUntil === null ? usual : usual * STORM_SLOWER) + fault.extra;
 }
 
-/** The link's current loss probability, including that added by a storm on it. */
+/** The link's current loss probability, including the extra loss during a storm (a temporary fault). */
 export function losingNow({ loss: usual = 0 }: Fibre, fault: FibreFault | undefined): number {
   if (!fault) return usual;
   return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_LOSS);

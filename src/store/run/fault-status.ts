@@ -14,10 +14,7 @@ export const anyBroken = ({ cuts, faults }: Pick<RunSummary, 'cuts' | 'faults'>)
 
 const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
 
-/**
- * True if a network fault was injected at any time up to the playhead. The measured latencies then do not reflect a
- * healthy network.
- */
+/** True if a network fault was injected up to the playhead, so measured latencies do not reflect a healthy network. */
 export const wasCut = ({
   run,
   scenario,

@@ -1,13 +1,10 @@
 import type { Micros } from '../../engine/index.ts';
 import type { OpeningStepId } from '../state/state.ts';
 
-/** The guided intro's seed, chosen so that host `bkc` leads first and no request fails before the partition. */
+/** The guided intro's seed, chosen so that host `bkc` is the first leader and no request fails before the partition. */
 export const OPENING_SEED = 7;
 
-/**
- * The host that is Raft leader when the guided intro starts to play. It is a constant because the prerendered first
- * frame must show the leader before anything has been simulated.
- */
+/** The Raft leader when the guided intro starts. It is a constant so that the prerendered first frame can show it. */
 export const OPENING_LEADER = 'bkc';
 
 /** Simulated time at which playback starts. The first second is spent electing a leader. */

@@ -6,7 +6,6 @@ export class Frames {
   latest: Frame | null = null;
   private readonly listeners = new Set<Listener>();
 
-  /** Returns a function that unsubscribes. */
   on(listener: Listener): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);

@@ -17,17 +17,14 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // Record which scenario this is a variant of. If the user then opens another variant, it is derived from that base
-    // scenario instead of from this variant.
+    // Record the base scenario, so that the next variant that the user opens is derived from it, not from this one.
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // A run applies its strategy's settings first and its own settings afterwards. Drop the variant's settings that have
-  // the same path as one of the strategy's, so that the strategy wins.
+  // A run's settings override its strategy's, so drop the variant's settings that the strategy also sets.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // If a setting fixes the service's mode, move that value to the run's `mode` field. Left as a setting, it would
-  // override whatever the user picks with the mode toggle.
+  // Move a setting for the service's mode to the run's `mode` field, or it would override the user's mode toggle.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -10,10 +10,7 @@ export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>
   act: Act,
 ): act is Exclude<Act, { readonly kind: VisibleInterventionKind }> => !SHOWN.includes(act.kind);
 
-/**
- * Returns the notice that confirms an intervention and offers Undo, or null if the intervention's effect is already
- * visible without a notice.
- */
+/** The notice that confirms an intervention and offers Undo, or null if the effect is already visible on screen. */
 export const doneNotice = (intervention: UntimedIntervention): Notice | null =>
   needsFaultNotice(intervention)
     ? { key: 'handDone', parameters: {}, action: 'undo', intervention }

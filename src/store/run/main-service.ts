@@ -8,10 +8,7 @@ import type { ModeField } from './tuning.ts';
 export const isTuned = (mode: Mode): boolean => modePreset(mode).numbers === 'chosen';
 /** True if the mode uses majority consensus. */
 export const isVoted = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
-/**
- * True if the mode has read and write consistency levels (such as ONE or QUORUM), whether they are fixed or chosen by
- * the user.
- */
+/** True if the mode has read and write consistency levels (such as ONE or QUORUM), whether fixed or user-chosen. */
 export const hasLevels = (mode: Mode): boolean => modePreset(mode).numbers !== 'none';
 
 export function mainServiceOf(scenario: Scenario): {
@@ -34,10 +31,7 @@ export const unswitched = (run: Run): Run => ({
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
 
-/**
- * Lists the settings in which the main service departs from its mode's fixed preset, for example by writing at level
- * ALL.
- */
+/** Lists the settings in which the main service departs from its mode's fixed preset, such as writing at level ALL. */
 export function overridden(scenario: Scenario): readonly ModeField[] {
   const { id, settings } = mainServiceOf(scenario);
   const { mode, hosts, initial } = settings;
@@ -47,9 +41,6 @@ export function overridden(scenario: Scenario): readonly ModeField[] {
   return (['read', 'write', 'quorum'] as const).filter((field) => own[field] !== preset[field]);
 }
 
-/**
- * True if the UI should show the read and write consistency levels: either the mode lets the user choose them, or the
- * service overrides the mode's fixed levels.
- */
+/** True if the UI shows the read and write levels, because the user can choose them or the service overrides them. */
 export const hasNumbers = (scenario: Scenario, mode: Mode): boolean =>
   isTuned(mode) || (modePreset(mode).numbers === 'fixed' && overridden(scenario).length > 0);

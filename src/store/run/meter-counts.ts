@@ -38,10 +38,7 @@ class RequestCounter {
   }
 }
 
-/**
- * `always` counts requests over the whole run, and `lately` only since the latest link cut. Keeping both avoids a
- * recount when the view switches between the two periods.
- */
+/** `always` counts requests over the whole run, `lately` since the latest cut. Having both avoids recounts. */
 const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 
 /** Counts requests per site and replica since the current link cut began, or for the whole run if none. */

@@ -18,17 +18,14 @@ export function leaveMoment(store: StoreApi<State>, session: RunSession): boolea
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** After the user seeks back, `cameFrom` holds the time to return to. This clears it whenever the run changes. */
+/** Clears `cameFrom` (the time to return to after the user seeks back) whenever the run changes. */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/**
- * `cameFrom` is the playback position from which the user jumped back in time. Returns the state update that clears it
- * once playback reaches that position again.
- */
+/** Returns the state update that clears `cameFrom`, the time the user jumped back from, once playback reaches it. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 

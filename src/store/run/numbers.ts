@@ -8,16 +8,10 @@ export interface TunableValues {
   readonly customers: number;
 }
 
-/**
- * Caches the result of `tunableValues` for each run, because every timeline update needs it. `Run` objects are
- * immutable, so an entry never goes stale.
- */
+/** Caches `tunableValues`, which every timeline update needs. Runs are immutable, so an entry never goes stale. */
 const known = new WeakMap<Run, TunableValues>();
 
-/**
- * Returns the run's quorum settings for Tunable mode, cached per run. Returns null if the run's scenario is invalid,
- * which never happens in the UI.
- */
+/** The run's quorum settings for Tunable mode, cached per run. Null for an invalid scenario, which the UI never has. */
 export function tunableValues(run: Run): TunableValues | null {
   const cached = known.get(run);
   if (cached) return cached;

@@ -8,7 +8,10 @@ import { agreesOnBlocks } from '../../engine/internal.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 
-/** Real seconds that a median network hop takes on screen while one of the user's operations is in flight. */
+/**
+ * While one of the user's operations is in flight, playback slows so that a median network hop takes this many real
+ * seconds.
+ */
 const HOP_SECONDS = 0.5;
 const AFTERMATH_FACTOR = 1 / 4;
 const AFTERMATH: Micros = 1_000_000;
@@ -35,17 +38,11 @@ export interface PaceInput extends Tempo {
 }
 
 export interface Tempo {
-  /**
-   * The slow-motion playback speed used for the user's own requests. At this speed, a network hop of median latency
-   * takes half a second of real time.
-   */
+  /** Slow-motion speed for the user's own requests, at which a network hop of median latency takes 0.5 s on screen. */
   readonly handFactor: number;
   /** True if the clients send requests automatically, so that the run has no idle periods. */
   readonly busy: boolean;
-  /**
-   * True if requests take seconds, because they wait for other services or for blockchain blocks. Playing such requests
-   * in slow motion would take too long.
-   */
+  /** True if requests take seconds (waiting for other services or for blocks), which is too long for slow motion. */
   readonly patient?: boolean;
 }
 
@@ -55,7 +52,7 @@ export const STANDING: Pace = {
   wait: null,
 };
 
-/** Median latency. For a mixture, that of its heaviest component. */
+/** The median latency. For a mixture of distributions, the median of the component with the greatest weight. */
 export function typicalLatency(latency: LatencySpec): Micros {
   switch (latency.kind) {
     case 'constant':
@@ -74,10 +71,7 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/**
- * The median link latency, which sets the slow-motion speed, ignores links whose latency is below this fraction of the
- * slowest link's.
- */
+/** Links with less than this fraction of the slowest link's latency are ignored when choosing the slow-motion speed. */
 const WIRING = 0.1;
 
 /** The playback speed, rounded to 1/n, at which a median network hop takes half a real second. */
@@ -129,7 +123,7 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
 
 /**
  * Chooses a speed for fast-forwarding through a long idle period, and keeps it until the period ends. Recomputing it
- * from the remaining time would slow playback ever more, so that it never got there.
+ * from the remaining time would keep slowing playback, so the period would never end.
  */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;
@@ -143,7 +137,7 @@ function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   return needed > factor ? { until, factor: needed } : null;
 }
 
-/** Updates the pace after `elapsedMs` of real time. A manually chosen speed is unchanged. */
+/** Updates the playback speed after `elapsedMs` of real time. A speed that the user chose stays unchanged. */
 export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace {
   if (!pace.speed.auto) return { ...pace, factor: pace.speed.factor };
   const base = wanted(input);

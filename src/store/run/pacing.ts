@@ -9,7 +9,7 @@ import type { Speed } from '../state/state.ts';
 export const RUN_END: Micros = LIMITS.played;
 /** Animation frames further apart than this (a hidden tab, a stall) do not advance playback. */
 export const GAP_MS = 500;
-/** Minimum advance per button press in step-by-step playback: about one network hop within Mumbai. */
+/** The least simulated time that one press advances in step-by-step playback: about one network hop within Mumbai. */
 const STEP: Micros = 18_000;
 
 /**
@@ -19,7 +19,7 @@ const STEP: Micros = 18_000;
 export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
   Math.min(gate, Math.max(next, playhead + STEP));
 
-/** Maximum real time to catch up on after a slow frame. */
+/** After a slow frame, playback makes up for at most this much lost real time. */
 const OWED_MS = 100;
 
 interface Here {
@@ -47,10 +47,7 @@ export class Pacing {
         : { speed: { auto: false, factor, because: 'chosen' }, factor, wait: null };
   }
 
-  /**
-   * Call when the run is replaced. If the mode or settings changed, records the playhead time, so that playback slows
-   * down briefly after it.
-   */
+  /** Call when the run is replaced. If the mode or settings changed, playback slows down briefly after `playhead`. */
   load(before: Run | null, run: Run, playhead: Micros): void {
     this.ruleChangedAt =
       before && modeAndSettingsKey(before) !== modeAndSettingsKey(run) ? playhead : null;

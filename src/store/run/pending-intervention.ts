@@ -1,7 +1,4 @@
-/**
- * If the worker dies before acknowledging an intervention, this resends it once. It waits until the replacement worker
- * has simulated up to the intervention's time.
- */
+/** If the worker dies before acknowledging an intervention, resends it once, when the new worker reaches its time. */
 import type { Micros } from '../../engine/index.ts';
 
 interface PendingAction {
@@ -32,7 +29,10 @@ export class InterventionRetry {
     this.inFlight = null;
   }
 
-  /** Resends the lost intervention if the playhead is back at its time. Otherwise drops it. */
+  /**
+   * Resends the intervention that was lost when the worker died, if the playhead is back at that intervention's time.
+   * Otherwise drops it.
+   */
   retryAt(now: Micros): void {
     const { lost } = this;
     this.lost = null;

@@ -6,7 +6,7 @@ import type { Metrics, State } from '../state/state.ts';
 const SLOW_SEEK_MS = 300;
 
 export class PendingSeek {
-  /** The target time. Null accepts the first frame that arrives. */
+  /** The time to seek to. If null, the seek ends at the first frame that arrives. */
   readonly to: Micros | null;
   /** True if the seek loads a different run. It then waits for that run's summary as well as a frame. */
   readonly anew: boolean;
@@ -24,10 +24,7 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /**
-   * The metrics that the replay in progress has produced so far, with the scenario that they belong to: the one being
-   * loaded if there is one, otherwise the one on screen (`shown`).
-   */
+  /** The metrics of the replay so far, with their scenario: the one being loaded, or else the one on screen (`shown`). */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

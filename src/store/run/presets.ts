@@ -1,7 +1,4 @@
-/**
- * Ready-made consistency levels and client deadlines for four kinds of data, offered in Tunable mode. They assume five
- * replicas.
- */
+/** Tunable mode's presets of consistency levels and client deadlines for four kinds of data, assuming five replicas. */
 import type { Micros } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
 import { changeOf, clientTimeoutChanges } from './tunable.ts';
@@ -23,10 +20,7 @@ const PRESETS: readonly QuorumPreset[] = [
   { id: 'payments', read: 'SERIAL', write: 'SERIAL', deadline: 2_000_000 },
 ];
 
-/**
- * The quorum presets that a service can use. There are none unless it can keep five replicas of each key. The
- * `payments` preset also needs the SERIAL (Paxos) level.
- */
+/** The quorum presets that a service can use. All need five replicas per key, and `payments` also needs SERIAL. */
 export function presetsFor({ agreement: { kept }, levels }: Tunable): QuorumPreset[] {
   if (kept.where !== 'anywhere' || kept.most < REPLICAS) return [];
   return PRESETS.filter(({ write }) => typeof write === 'number' || levels.includes(write));

@@ -14,7 +14,7 @@ export interface Outcomes {
 
 class Recount {
   readonly outcomes = { closed: 0, answered: 0, unknown: 0 };
-  /** History indexes of the user's operations. */
+  /** The positions in the history of the operations that the user sent. */
   readonly hands: number[] = [];
 
   began({ byHand }: OperationRecord, position: number): void {
@@ -53,10 +53,7 @@ export function leadingViolation({
   return caused ?? violations.find(({ time }) => time >= since) ?? violations[0];
 }
 
-/**
- * Collects the operations involved in a linearizability violation: those that it names, and those that read the same
- * versions.
- */
+/** Collects the operations in a linearizability violation: those it names and those that read the same versions. */
 class Witnesses {
   readonly violation: FoundViolation;
   readonly positions = new Set<number>();

@@ -13,10 +13,7 @@ export interface ViewPorts extends Pick<
   EngineListener,
   'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
-  /**
-   * Called with each frame to show. If the frame completes a seek, `ended` is that seek, which holds the state updates
-   * that were withheld during it. Otherwise `ended` is null.
-   */
+  /** Called with each frame to show. `ended` is the seek that the frame completes, with its withheld updates, or null. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
 }
@@ -49,7 +46,7 @@ export class RunView {
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
   outdated = false;
   seek: PendingSeek | null = null;
-  /** How far the pending seek has been simulated. */
+  /** The simulated time that the pending seek has reached so far. */
   reached: Micros = 0;
   /** The latest summary of the run's state received from the worker, even if it is not on screen yet. */
   latest: SliceOfRun | null = null;
@@ -71,8 +68,7 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Show the worker's partial metrics only while a changed run is being replayed. A seek within the same run does
-        // not need them, because its charts are still valid.
+        // Show partial metrics only while a changed run replays. A seek within one run leaves the charts valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -129,10 +125,7 @@ export class RunView {
     else this.news = { ...this.news, ...news };
   }
 
-  /**
-   * Starts a seek to the time `to` or, if that is null, to the time of the first frame that arrives. `anew` is true if
-   * the seek is into a different run from the one on screen.
-   */
+  /** Starts a seek to the time `to` or, if null, to the first frame that arrives. `anew` means that the run changed. */
   lead(to: Micros | null, anew: boolean): void {
     this.seek = new PendingSeek(to, anew);
     this.reached = 0;

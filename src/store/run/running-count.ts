@@ -57,10 +57,7 @@ class CounterCursor<C extends HistoryCounter> {
 }
 
 export class RunningCount<C extends HistoryCounter> {
-  /**
-   * One counter per run. The key is the first operation in the run's history, because that is a different object in
-   * each run.
-   */
+  /** One counter per run, keyed by the run's first operation, which is a different object in each run. */
   private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**

@@ -26,10 +26,7 @@ export interface LoadOptions {
 export interface Reports {
   readonly onRefusal: (refusal: InterventionRefusal) => void;
   readonly onIntervened: () => void;
-  /**
-   * Called when another run starts loading. Interventions (user actions such as cutting a link) that are still pending
-   * on the old run get no reply.
-   */
+  /** Called when another run starts loading. Interventions still pending on the old run get no reply. */
   readonly onLoad: () => void;
   /** Called when the requested run failed and a fallback replaces it. */
   readonly onRetreat: () => void;

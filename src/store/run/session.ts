@@ -38,10 +38,7 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /**
-   * While a jump to the next event is waiting for the worker's reply, the time beyond which the jump must not go. Null
-   * if no jump is waiting.
-   */
+  /** The time limit for a jump to the next event that is waiting for the worker's reply. Null if none is waiting. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -50,10 +47,7 @@ export class RunSession {
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
-  /**
-   * `fresh` is the last-resort run to show, if the current run crashes and so does every earlier run that the session
-   * falls back to.
-   */
+  /** `fresh` is the run to show as a last resort, if the current run and all earlier fallback runs crash. */
   constructor(
     store: StoreApi<State>,
     openChannel: OpenChannel,
@@ -143,10 +137,7 @@ export class RunSession {
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /**
-   * After a run fails, falls back to the most recent earlier run that has not been tried yet. Reports a crash if no
-   * such run is left.
-   */
+  /** After a run fails, falls back to the latest earlier run not yet tried. Reports a crash if none is left. */
   private fallBack(detail: string, why: RunFailure): void {
     const next = this.fallbacks.next();
     if (!next) {
@@ -167,12 +158,14 @@ export class RunSession {
     this.say({ key: 'workerReplaced', parameters: {} });
   }
 
-  /** Applies interventions at the playhead. Returns false if another is in flight or no run is loaded. */
+  /**
+   * Applies interventions at the playhead. Returns false if an earlier one is still being applied or no run is loaded.
+   */
   intervene(interventions: readonly UntimedIntervention[]): boolean {
     return this.submit(() => this.client.intervene(this.playhead, interventions));
   }
 
-  /** Repairs all faults at the playhead. Returns false in the same cases as `intervene`. */
+  /** Repairs all faults at the playhead. Returns false if another intervention is in progress or no run is loaded. */
   repairAll(): boolean {
     return this.submit(() => this.client.revise('repair-all', this.playhead));
   }
@@ -213,16 +206,12 @@ export class RunSession {
     this.commit({});
   }
 
-  /**
-   * Used in place of animation if the user prefers reduced motion. Moves the playhead to the next notable event, but
-   * not past the time `gate`.
-   */
+  /** Moves the playhead to the next notable event, but not past `gate`. Replaces animation under reduced motion. */
   hop(gate: Micros): void {
     if (this.busy) return;
     const next = this.view.outlook?.nextMoment ?? null;
     if (!this.view.outlook || (next === null && this.view.outlook.until < gate)) {
-      // The worker has not simulated that far yet: request a frame and jump when it arrives, so that the user's
-      // press is not lost.
+      // The worker has not simulated that far. Request a frame and jump when it arrives, so the press is not lost.
       this.hopGate = gate;
       this.view.settledAt = -1;
       return;
@@ -230,10 +219,7 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /**
-   * Null unless a new run is loading. While one is, the result's `run` is the run being replaced, or null if this is
-   * the first run.
-   */
+  /** While a new run is loading, holds the run being replaced (`run` is null on the first load). Otherwise null. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }
@@ -354,15 +340,13 @@ export class RunSession {
 
   private hearLoaded(scenario: Scenario): void {
     this.store.setState({ mode: mainService(scenario).mode, trouble: null });
-    // During a seek the screen still shows the previous run, so put the new scenario in the store only when the seek
-    // ends.
+    // During a seek the screen still shows the previous run, so store the new scenario only when the seek ends.
     if (this.frame && this.view.seek) this.view.seek.hold({ scenario });
     else this.store.setState({ scenario });
   }
 
   private hearFrame(frame: Frame, ended: PendingSeek | null): void {
-    // The worker has not yet simulated as far as the playhead, so move the playhead back to the time of the frame that
-    // it sent.
+    // The worker has not yet simulated up to the playhead, so move the playhead back to this frame's time.
     if (!ended && frame.time < this.playhead) this.time = frame.time;
     this.view.frames.show(frame);
     if (ended) {

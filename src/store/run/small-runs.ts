@@ -44,10 +44,7 @@ export const read = (at: number, client: string): Intervention => ({
   act: { kind: 'check', key: 'wallet' },
 });
 
-/**
- * Opens and plays a short example run, with `caption` shown over the map. It adds a browser history entry, so Back
- * returns to the previous run.
- */
+/** Plays a short example run with `caption` over the map. Adds a history entry, so Back returns to the previous run. */
 export function openSmallRun({ actions }: App, small: SmallRun, caption: string): void {
   const { run, from = CURTAIN, panel, branches = [] } = small;
   const link = encodeLink({ run, playhead: from, branches });

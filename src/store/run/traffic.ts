@@ -9,10 +9,7 @@ export const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 
 
 const SIZE = 'crowd.size';
 
-/**
- * The wallets' starting balance when traffic is heavy. The default balance would be spent within 100 s, and then no
- * write would succeed.
- */
+/** The wallets' starting balance under heavy traffic. The default would run out within 100 s, failing all writes. */
 const HEAVY_BALANCE = 500_000;
 
 export function withLightTraffic(run: Run): Run {

@@ -1,6 +1,4 @@
-/**
- * View model of the panel for choosing quorums (Tunable mode): its settings, their defaults and the resulting quorums.
- */
+/** View model of the quorum panel (Tunable mode): its settings, their defaults and the resulting quorums. */
 import {
   quorumAnalysisOf,
   dynamoConfig,
@@ -42,10 +40,7 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /**
-   * `mode` is the run's current mode, and `rule` is the mode whose settings are displayed. When the user edits one of
-   * those settings, the run switches to the mode in `rule`.
-   */
+  /** `mode` is the current mode, and `rule` the one whose settings are shown. Editing them switches the run to `rule`. */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
@@ -162,10 +157,7 @@ const BY_REGION: readonly ConsistencyLevelName[] = [
 ];
 const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
-/**
- * Returns the consistency levels to offer: those that are possible with this many replicas and regions, plus the ones
- * currently selected (`inForce`).
- */
+/** The consistency levels to offer: those possible with these replicas and regions, plus those selected (`inForce`). */
 function levelsFor(
   { copies }: QuorumAnalysis,
   inForce: readonly (ConsistencyLevelName | number)[],

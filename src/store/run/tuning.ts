@@ -1,7 +1,4 @@
-/**
- * Stores the options of Tunable mode (the quorum settings) as run settings, so that share links include them. While
- * another mode is active, they are kept aside in `parked`.
- */
+/** Stores Tunable mode's quorum options as run settings, so that links include them. Other modes set them aside. */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
 import { enabledBugs } from './fault-status.ts';
@@ -23,10 +20,7 @@ export const MODE_FIELDS = [
 ] as const;
 export type ModeField = (typeof MODE_FIELDS)[number];
 
-/**
- * The settings for the number of replicas, overall or per region. They keep their values when the user changes the
- * mode, whereas settings such as read repair are reset.
- */
+/** The settings for the number of replicas, overall or per region. Unlike read repair, they survive a mode change. */
 export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
 export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 
@@ -41,7 +35,7 @@ export function split(settings: Settings, service: string): { rule: Settings; re
   };
 }
 
-/** Applies changes. Later settings win, so a changed one moves to the end. */
+/** Applies `changes` to the settings. Each changed setting moves to the end, as later settings override earlier ones. */
 function changed(settings: Settings, changes: readonly SettingChange[]): Settings {
   const paths = new Set(changes.map(({ path }) => path));
   return [
@@ -52,10 +46,7 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
-/**
- * If `changes` turn off an injected bug, also deletes the bugs written into a custom scenario itself. Clearing the
- * setting alone would leave those active.
- */
+/** If `changes` turn off an injected bug, also deletes the bugs written into a custom scenario, which would stay on. */
 function withoutBugs(
   scenario: Run['scenario'],
   changes: readonly SettingChange[],
@@ -70,10 +61,7 @@ function withoutBugs(
   return right;
 }
 
-/**
- * Matches the setting path of a payment service's circuit breaker, capacity or rate limit. Captures the service,
- * field and bank.
- */
+/** Matches the path of a payment service's circuit breaker, capacity or rate limit. Captures service, field and bank. */
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
@@ -93,10 +81,7 @@ function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[])
   }, scenario);
 }
 
-/**
- * Compares the injected bugs of two runs. Returns null if they are the same, 'putRight' if `after` has no bugs left,
- * and 'mistake' for any other change.
- */
+/** Compares two runs' injected bugs: null if they are the same, 'putRight' if `after` has none, otherwise 'mistake'. */
 export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight' | null {
   const bugs = ({ settings, scenario }: Run): readonly unknown[] => [
     ...settings.filter(({ path }) => BUG_PATH.test(path)).map(({ value }) => value),
@@ -107,10 +92,7 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
-/**
- * Caches the resolved scenario of the run last passed to `switched`, which is called with the same run for each mode
- * that is selected or simulated in advance.
- */
+/** The last run passed to `switched`, with its resolved scenario. It is cached because each mode passes the same run. */
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
@@ -129,7 +111,7 @@ export function switched(
   if (!resolved.ok) return { run: { ...run, mode }, parked };
   const { id, settings } = mainServiceOf(withFocus(resolved.value, shown));
   const { rule, rest } = split(run.settings, id);
-  // With several services, each has its own mode.
+  // If there are several services, each has its own mode, so switch only the displayed one.
   if (Object.keys(resolved.value.services).length > 1) {
     const path = `services.${id}.mode`;
     return { run: { ...run, settings: changed(run.settings, [{ path, value: mode }]) }, parked };

@@ -20,8 +20,7 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
 
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
   const [act] = interventions;
-  // When several interventions are undone at once, the notice calls them a repair (`mend`) if all of them were repairs,
-  // and otherwise uses a generic wording (`together`).
+  // For several interventions undone at once, say "repair" (`mend`) if all were repairs; otherwise stay generic.
   if (interventions.length !== 1 || !act) {
     const kind = interventions.every((one) => REPAIR_KINDS.has(one.kind)) ? 'mend' : 'together';
     return { key: 'undone', parameters: { kind }, action: 'redo' };

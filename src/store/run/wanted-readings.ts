@@ -7,10 +7,7 @@ import type { State, TimelineRequest } from '../state/state.ts';
 const WHILE_PLAYING: Micros = 500_000;
 
 export class WantedReadings {
-  /**
-   * The metrics that the UI has subscribed to. A metric appears once per subscriber, so it stays in the list until its
-   * last subscriber leaves.
-   */
+  /** The metrics that the UI subscribes to. Each appears once per subscriber, so it stays until the last one leaves. */
   private readonly wanted: string[] = [];
   private askedAt: Micros | null = null;
 

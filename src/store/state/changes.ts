@@ -1,7 +1,4 @@
-/**
- * Undo history of whole-run changes (mode, settings, seed, restart, replacement). Undo treats these and interventions
- * as one sequence.
- */
+/** Undo history of whole-run changes (mode, settings, seed, restart, replacement), in one sequence with interventions. */
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
 
 export interface RunVersion {
@@ -25,10 +22,7 @@ export interface RunChange {
   readonly after: RunVersion;
 }
 
-/**
- * The undo and redo stacks for changes that replace the whole run, such as a new mode, settings or seed. The newest
- * change is last.
- */
+/** Undo and redo stacks (newest last) for changes that replace the whole run, such as a new mode, settings or seed. */
 export interface RunChanges {
   readonly done: readonly RunChange[];
   readonly undone: readonly RunChange[];

@@ -13,10 +13,7 @@ export interface TextFile {
 /** Where a shared link starts: shortly before the playhead, at the run's start, or at the playhead. */
 export type Start = 'earlier' | 'beginning' | 'here';
 
-/**
- * Options for creating a share link. By default the link reflects the app's current state, does not start playing by
- * itself, and does not force a language.
- */
+/** Options for a share link. By default it reflects the current state, does not autoplay and forces no language. */
 export interface ShareLinkOptions {
   readonly title?: string;
   readonly start?: Start;

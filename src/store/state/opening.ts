@@ -6,9 +6,9 @@ export type OpeningStepId =
   | 'agree' // the client Asha pays Rs 100, the replicas agree, and the client Ravi reads the balance
   | 'cut' // prompts the user to cut the network (first user action)
   | 'parted' // both sides detect the partition
-  | 'ask' // prompts the user to make the client Asha's payment (second user action)
+  | 'ask' // prompts the user to make a payment as the client Asha (second user action)
   | 'refused' // client Asha's payment is refused and client Ravi's Rs 300 succeeds; still linearizable
-  | 'rule' // prompts the user to switch from CP to AP (third user action)
+  | 'rule' // The step that prompts the user to switch from CP to AP (the user's third action).
   | 'replay' // replays the same interventions under AP
   | 'verdict' // shows the violation: Rs 700 was paid from a balance of Rs 500
   | 'repair' // prompts the user to heal the partition
@@ -22,7 +22,7 @@ export type OpeningPrompt =
   | 'rule' // switch from CP to AP
   | 'repair'
   | 'next' // go to the next step (at the end of the narration, in presenter view or with reduced motion)
-  | 'doors'; // choose where to go from the intro's closing screen
+  | 'doors'; // The user chooses where to go next from the intro's closing screen.
 
 /** A payment or read in the guided intro, as its client saw it. */
 export interface OperationFact {
@@ -43,10 +43,7 @@ export interface OperationFact {
 
 /** What happened in the guided intro's run. The narration is chosen to match. */
 export interface OpeningFacts {
-  /**
-   * `leader` is the host that was the Raft leader at the first payment. `leaderGroup` is the side of the partition on
-   * which that host lies.
-   */
+  /** `leader` is the Raft leader's host at the first payment, and `leaderGroup` is its side of the partition. */
   readonly leader: string | null;
   readonly leaderGroup: string | null;
   /** Id of the predefined partition whose links the user cut; null if the user cut other links. */

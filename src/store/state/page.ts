@@ -15,14 +15,11 @@ export interface Notice {
   readonly intervention?: UntimedIntervention;
 }
 
-/**
- * The moment in a run when an operation failed to see an earlier payment. The map shows this moment to explain a
- * violation.
- */
+/** The moment when an operation failed to see an earlier payment. The map shows it to explain a violation. */
 export interface ViolationMoment {
   readonly violation: FoundViolation;
   readonly at: Micros;
-  /** The payment that was missed, and the operation that missed it. */
+  /** The two operations of the violation: an earlier payment, and the later operation that failed to see it. */
   readonly operations: readonly OperationRecord[];
   /** True if playback should resume when the user stops viewing the violation and returns to the run's current time. */
   readonly resume: boolean;
@@ -33,17 +30,11 @@ export interface PageState {
   /** Data for the event log (`feed`) and the inspector (`inside`). Each is null while its panel is closed. */
   readonly feed: Feed | null;
   readonly inside: ServiceInspection | null;
-  /**
-   * The earlier moment that the map has jumped to in order to explain a violation. Reset to null when playback goes
-   * back to where the user was.
-   */
+  /** The earlier moment that the map jumped to in order to explain a violation. Null once playback has returned. */
   readonly moment: ViolationMoment | null;
   /** The host shown in the inspector. */
   readonly inspected: string | null;
-  /**
-   * Ids of the operations to list in the open panel. When the user taps a metric, these are the operations that the
-   * metric counted.
-   */
+  /** Ids of the operations to list in the open panel, such as those counted by the metric that the user tapped. */
   readonly listed: readonly number[];
   readonly notice: Notice | null;
   /** A fatal error, such as the engine failing to start. */

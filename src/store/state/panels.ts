@@ -1,8 +1,5 @@
 export interface PanelDescriptor {
-  /**
-   * The section of the More menu that lists this panel; absent if it is not listed. The 'destination' section appears
-   * only when the page header is hidden.
-   */
+  /** The More menu section that lists this panel, if any. 'destination' appears only when the page header is hidden. */
   readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
   /** Set if the button that opens the panel is hidden during the guided intro. */
   readonly freePlayOnly?: true;
@@ -10,12 +7,8 @@ export interface PanelDescriptor {
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /**
-   * If this panel is an alternative view of another panel, the id of that panel. Switching between such views adds no
-   * step to the Back history.
-   */
+  /** The id of the panel of which this is an alternative view. Switching between views adds no Back step. */
   readonly viewOf?: string;
-  /** Keyboard shortcut that toggles the panel. */
   readonly key?: string;
 }
 

@@ -26,10 +26,7 @@ export interface RunState {
   readonly slice: RunSummary;
   /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
-  /**
-   * The scenario and the metrics so far of a run that is being simulated again from its start up to the playhead. Null
-   * when no such replay is in progress.
-   */
+  /** The scenario and metrics so far of a run being replayed from its start to the playhead. Null outside a replay. */
   readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
   /** Tunable mode's settings, put aside while another mode is active. */
   readonly parked: Run['settings'];

@@ -4,20 +4,14 @@ import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/s
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
 export type TimelineRequest =
-  /**
-   * Subscribes to the event counts that the timeline displays. `edges` divides time into intervals, and events are
-   * counted per interval.
-   */
+  /** Subscribes to the event counts that the timeline displays, one for each interval between the times in `edges`. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
   /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `wanted` is false. */
   | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
   /** Moves the playhead to the next or previous event of the kind `by`. */
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
-  /**
-   * Switches to a saved branch of the run. The playhead stays where it is, provided that the branch had been played
-   * that far.
-   */
+  /** Switches to a saved branch of the run. The playhead stays where it is if the branch was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
   /** Names a branch (null for the current one). An empty `name` restores the generated one. */
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
@@ -36,10 +30,7 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /**
-   * For each metric that the UI subscribes to, the individual operations or accounts that it counts. The key is the
-   * JSON text of `{ casesOf: metric }`.
-   */
+  /** The operations or accounts that each subscribed metric counts, keyed by the JSON text of `{ casesOf: metric }`. */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
@@ -69,7 +60,7 @@ export interface TimeState {
   readonly branches: readonly Branch[];
   /** Results of timeline queries (event stepping, event counts, branch comparison). Null until the first. */
   readonly timelineResults: TimelineResults | null;
-  /** The playhead before the user seeked back, or null if they have not. */
+  /** Where the playhead was before the user moved it back, or null if they have not. */
   readonly cameFrom: Micros | null;
 }
 

@@ -10,10 +10,7 @@ import type { ShellContext } from './context.ts';
 import { storyTime } from './story-clock.ts';
 import { kilometresAt } from './track-position.ts';
 
-/**
- * A fallback for use until the messages for the scenario's kind of value have loaded. It shows values as plain numbers,
- * without a unit.
- */
+/** A fallback that shows values as plain numbers, until the messages for the scenario's kind of value have loaded. */
 const bare = (words: Messages): Messages => ({
   ...words,
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
@@ -54,8 +51,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
-    // If the case study stores timestamps as values, show them as times of day. A value below 1000 is taken to be an
-    // ordinary amount, and is shown as a number.
+    // If the case study's values are timestamps, show them as times of day. One below 1000 is an ordinary number.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../../i18n/datatypes/page/index.ts')

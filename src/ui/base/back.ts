@@ -1,21 +1,12 @@
-/**
- * Makes the browser's Back close overlays, newest first, and Forward reopen a panel. Each open overlay has one history
- * entry.
- */
+/** Makes the browser's Back close overlays, newest first, and Forward reopen a panel. Each has one history entry. */
 type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /**
-   * How many of the open overlays are of a kind that stays open when the user navigates, namely the side-by-side view
-   * and presenter view.
-   */
+  /** How many of the open overlays stay open when the user navigates: the side-by-side view and presenter view. */
   readonly lasting?: number;
-  /**
-   * The number of overlays, such as the side-by-side view, that stayed open from the previous page. They have no
-   * browser history entries of their own on this page.
-   */
+  /** How many overlays (such as the side-by-side view) stayed open from the previous page, without a history entry. */
   readonly inherited?: number;
   readonly panel?: string;
 }
@@ -40,7 +31,10 @@ const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel on Forward. Set once the first panel has been opened. */
 let reopen: Open['reopen'];
-/** The history entry that our own pending `history.go` is leaving, or null if none is pending. */
+/**
+ * While a `history.go` call made by the app itself is pending, the browser history entry that it is leaving. Otherwise
+ * null.
+ */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
 let visit: number | undefined;
@@ -70,8 +64,7 @@ function onPopState(): void {
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // History entries with the same `visit` id belong to the same page. Back closes an overlay, such as a panel, only if
-  // it stays on that page.
+  // History entries with the same `visit` id share a page. Back closes an overlay only if it stays on that page.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();

@@ -1,6 +1,5 @@
 import type { ComponentProps } from 'react';
 
-/** Creates a non-submitting button component with the CSS classes `style`. */
 function styledButton(style: string) {
   return function StyledButton({ className, ...props }: ComponentProps<'button'>) {
     const classes = className ? `${style} ${className}` : style;

@@ -19,10 +19,7 @@ interface KeyContext {
   readonly target: Element | null;
 }
 
-/**
- * Handles a keyboard shortcut. It returns false if the shortcut does not apply at the moment, and the browser then
- * handles the key as usual.
- */
+/** Handles a keyboard shortcut. Returns false if it does not apply now, which leaves the key to the browser. */
 type KeyHandler = (context: KeyContext) => unknown;
 
 export interface KeyCommand {

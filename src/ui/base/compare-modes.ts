@@ -25,10 +25,7 @@ async function recordOf({ run, language }: State): Promise<SystemRecord | undefi
   return (await loadSystem(run.scenario, language)).system?.record;
 }
 
-/**
- * Opens the side-by-side view, comparing the run with other modes or strategies. Pass the run's case study as `known`
- * if it is already loaded; otherwise it is loaded here.
- */
+/** Compares the run side by side with other modes or strategies. Loads its case study unless given as `known`. */
 export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
   const state = app.store.getState();
   const { scenario } = state.run;

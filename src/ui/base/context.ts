@@ -14,9 +14,7 @@ export interface ShellContext {
   readonly app: App;
   /** In a side-by-side comparison, this run's 1-based position from the left. Undefined for the first run. */
   readonly runIndex?: number;
-  /**
-   * In a side-by-side comparison, `app` may belong to one of the compared runs. `page` is then the app of the main run.
-   */
+  /** In a side-by-side comparison, `app` may belong to a compared run. `page` is then the main run's app. */
   readonly page?: App;
   /** The case study that the run belongs to, with its text in the current language. */
   readonly system?:
@@ -32,10 +30,7 @@ export interface ShellContext {
   readonly words: Messages;
   /** The kind of value, such as minutes, that the UI text (`words`) is adapted to. Unset for money. */
   readonly kept?: ValueKind;
-  /**
-   * True while the UI text for the displayed kind of value, such as seats or minutes, is still loading. No text should
-   * be shown until it has loaded.
-   */
+  /** True while the wording for the displayed kind of value (such as seats) is loading. Show no text until then. */
   readonly wordless?: boolean;
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;

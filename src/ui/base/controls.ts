@@ -90,8 +90,7 @@ export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen
 export function useRunName(): RunName {
   const shell = useShell();
   const all = useSystems();
-  // This reads the compared runs' stores without subscribing to them. One subscription is enough, because they all
-  // change whenever the main store does.
+  // Reads the compared runs' stores without subscribing, because they all change whenever the main store does.
   const nameOf = (run: Chosen): RunName =>
     comparedRunName(
       shell,

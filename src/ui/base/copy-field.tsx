@@ -2,10 +2,7 @@ import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { Button, QuietButton } from './buttons.tsx';
 
-/**
- * Copies the field's text to the clipboard. It falls back to `execCommand`, because the Clipboard API is missing over
- * plain HTTP and may be blocked in a frame.
- */
+/** Copies the field's text. Falls back to `execCommand`, as plain HTTP and some frames lack the Clipboard API. */
 async function copiedFrom(field: HTMLInputElement): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(field.value);

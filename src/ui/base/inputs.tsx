@@ -4,7 +4,6 @@ type ChoiceProps = Omit<ComponentProps<'input'>, 'onChange'> & {
   readonly onChange: (checked: boolean) => void;
 };
 
-/** A checkbox inside its label. `className` and `lang` go to the label. */
 export function Checkbox({ className, lang, children, onChange, ...input }: ChoiceProps) {
   return (
     <label className={className ? `choice ${className}` : 'choice'} lang={lang}>

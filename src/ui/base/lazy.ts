@@ -9,10 +9,7 @@ export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/**
- * The cache key of a lazy-loaded chunk. The chunk's text depends on both the language and the kind of value that the
- * scenario stores, such as rupees or minutes.
- */
+/** A lazy chunk's cache key. Its text depends on the language and on the kind of value stored, such as rupees. */
 const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
 
 function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {

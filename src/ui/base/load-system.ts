@@ -40,8 +40,7 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  // A variant of a case study may leave out parts on purpose. To avoid a false warning about omitted parts, base that
-  // warning on the original scenario instead of the variant.
+  // A case study's variant may omit parts on purpose, so base the warning about omitted parts on the original.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const system = {

@@ -6,7 +6,7 @@ import type { ShellContext } from './context.ts';
 
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;
-  // Start loading the code for display names as soon as every scenario other than the intro's is open. It then arrives
+  // Start loading the code for display names once a scenario other than the intro's is open. It then arrives
   // with the case study, so raw ids are never shown.
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();

@@ -58,10 +58,7 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/**
- * Returns the index of the money transfer to select among those offered (`all`): the user's choice if it is still in
- * the list, otherwise the second transfer (or the only one).
- */
+/** The index in `all` of the transfer to select: the user's choice if still listed, else the second (or only) one. */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -82,8 +79,7 @@ export function offeredAmount(
   const { comparedRuns, scenario } = store.getState();
   const { kept: valueKind, addsUp, isFlow } = focusOf(scenario);
   const all = amountsFor({ store }, screen);
-  // Use the amount that the user picked only if it is among those on offer now. It may have been picked while a
-  // different kind of value, such as minutes, was displayed.
+  // Ignore the user's chosen amount if it is no longer offered. It may have been for another unit, such as minutes.
   const chosen = all.find((each) => each === screen.amounts[client]);
   const wanted = chosen ?? all[(FIRST[index] ?? 1) % all.length]!;
   const isBalance = valueKind === 'rupees' && !addsUp && !isFlow;

@@ -26,7 +26,7 @@ export function rendered(
   );
 }
 
-/** While mounted, printing the page prints only the report. It is invisible on screen. */
+/** Renders a report that is invisible on screen. While it is mounted, printing the page prints only the report. */
 export function PrintedReport({ report }: { readonly report: Report }) {
   return createPortal(<div className="printed">{rendered(framed(report))}</div>, document.body);
 }

@@ -14,10 +14,7 @@ export interface FaultSelection {
 export interface Screen {
   /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
   readonly amounts: Readonly<Record<string, number>>;
-  /**
-   * The views that the case study lets the user choose from. Each view displays one key of one service, and may define
-   * the amounts that clients can send.
-   */
+  /** The case study's selectable views. Each shows one key of one service, and may set the amounts clients can send. */
   readonly views?: readonly View[] | undefined;
   /** Prices edited by the user, keyed by case study name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
@@ -25,22 +22,13 @@ export interface Screen {
   readonly transfers?: Readonly<Record<string, number>>;
   readonly section: 'none' | 'promises';
   readonly view: MapViewTransform;
-  /**
-   * The page has room for the controls of two clients. If the scenario has more, these are the ids of the two shown. ''
-   * selects the default client.
-   */
+  /** The ids of the two clients whose controls are shown, if the scenario has more. '' selects the default client. */
   readonly cards: readonly [first: string, second: string];
-  /**
-   * The client whose payment the page shows step by step. It is shown until an operation newer than the operation
-   * `since` starts.
-   */
+  /** The client whose payment is shown step by step, until an operation newer than `since` (an operation id) starts. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
-  /**
-   * Text that replaces the normal caption, such as a demo's narration or the event that the presenter last stepped to.
-   * Null if there is none.
-   */
+  /** Text that replaces the normal caption, such as a demo's narration or the presenter's current event, or null. */
   readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly drawing: boolean;
@@ -61,10 +49,7 @@ export interface Screen {
   } | null;
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
-  /**
-   * Lessons ask the learner to predict an outcome. True when no such question is open or coming up whose answer the map
-   * could give away.
-   */
+  /** True unless a lesson has an open or upcoming prediction question whose answer the map could give away. */
   readonly betSettled: boolean;
   /** Duration in microseconds of the storm (a draggable area of message loss) being placed on the map, or null. */
   readonly storm: number | null;

@@ -21,10 +21,7 @@ function namesOf(text: Table, prefix: string, ids: readonly string[], suffix = '
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
-/**
- * Returns the names in `table` except for the ids in `renamed`. A site or client that a case study renames must not
- * keep its built-in short name.
- */
+/** Returns `table` without the ids in `renamed`, so that a renamed site or client loses its built-in short name. */
 const without = (table: Table, renamed: Table): Table =>
   Object.fromEntries(Object.entries(table).filter(([id]) => !Object.hasOwn(renamed, id)));
 

@@ -39,10 +39,7 @@ export function useCases(reading: NamedReading | undefined): readonly CaseGroup[
   );
 }
 
-/**
- * Values of the named metrics at the playhead; null until all are measured. `among` overrides the case study's
- * definitions.
- */
+/** The named metrics at the playhead; null until all are measured. `among` overrides the case study's definitions. */
 export function useReadings(
   names: readonly string[],
   among?: Readings,

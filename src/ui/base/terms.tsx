@@ -9,13 +9,10 @@ import { useApp, useShell } from './context.ts';
 import './terms.css';
 
 const PROSE = /^(p|li|dt|dd|td)$/;
-/** Tags never searched for terms: controls, and elements that hold code or user-written text. */
+/** HTML tags whose text is never searched for glossary terms: controls, code and user-written text. */
 const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
 
-/**
- * Links the glossary terms in a string, or in the prose elements of markup. Does nothing if `isOurs` is false
- * (user-written text).
- */
+/** Links the glossary terms in a string, or in markup's prose elements. Skips user-written text (`isOurs` is false). */
 export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
   return isOurs ? linked(createElement(Fragment, null, node), typeof node === 'string') : node;
 }
@@ -52,8 +49,7 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(from, to)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
-    // Wrap the text and its links in one element, or a flex parent would lay out each piece as a separate item. The tag
-    // name is made up, so that no CSS rule matches it.
+    // Wrap the pieces in one element, or a flex parent would lay out each separately. No CSS matches the made-up tag.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);
 }
@@ -65,8 +61,7 @@ function TermLink({ term, text }: { readonly term: Term; readonly text: string }
     return relinkSoon;
   }, []);
   return (
-    // The link has no `href` here, so the accessibility lint rules are disabled. `relink` sets the `href` later, which
-    // gives it the link role and keyboard handling.
+    // These lint rules are off because `relink` sets `href` later, which gives the link its role and key handling.
     // oxlint-disable-next-line jsx-a11y/anchor-is-valid, jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
     <a
       data-term={term}

@@ -1,10 +1,7 @@
 import type { DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 
-/**
- * Formats a key's value. Uses the text items in `shown` if there are any; otherwise formats the number `sees`, such as
- * a wallet's balance.
- */
+/** Formats a key's value: the text items in `shown` if there are any, otherwise the number `sees`. */
 export function displayValueText(
   { outcome }: Messages,
   shown: DisplayValue | null,

@@ -7,10 +7,7 @@ import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
-/**
- * True if a case study may belong to this scenario. That includes a custom scenario that declares `keys`, because it
- * can reuse a built-in case study.
- */
+/** True if this scenario may have a case study. A custom one with `keys` counts, as it can reuse a built-in study. */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'
     ? scenario !== OPENING_SCENARIO

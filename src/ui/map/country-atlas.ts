@@ -9,10 +9,7 @@ import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
 import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
-/**
- * Distance in drawing units at which a host is drawn from its city's point. `WIDEST_STEP` is the largest angle, in
- * degrees, between neighbouring hosts around that point.
- */
+/** Hosts are drawn `REACH` drawing units from their city's point, with neighbours at most `WIDEST_STEP` degrees apart. */
 const REACH = 2.1;
 const WIDEST_STEP = 52;
 const RADIANS = Math.PI / 180;
@@ -63,10 +60,7 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
     return first && (others.length === 0 || !nodes[site]) ? first.id : site;
   };
-  /**
-   * True if the site has exactly one host. That host's label then takes the spot on the map that is normally used for
-   * the city's clients, so they must be placed elsewhere.
-   */
+  /** True if the site has exactly one host, whose label then takes the usual map position of the city's clients. */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
   const placements = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({

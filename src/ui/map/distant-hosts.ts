@@ -6,10 +6,7 @@ type Places = Readonly<Record<string, LonLat>>;
 
 /** A distant host is drawn this far outside the area of the city's own hosts, as a fraction of that area's radius. */
 const BEYOND = 0.3;
-/**
- * Hosts far outside the city are drawn at the edge of the city map. This is the minimum gap between two of them, as a
- * fraction of the city's radius.
- */
+/** The minimum gap between two distant hosts drawn at the edge of a city map, as a fraction of the city's radius. */
 const APART = 0.35;
 const KM_PER_DEGREE = 111.2;
 

@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react';
 import { lazyModule } from '../../store/app/lazy-module.ts';
 import type { LazyModule } from '../../store/app/lazy-module.ts';
 
-/** The map's menus and popups, loaded on the first touch or when one opens. */
+/** The map's menus and popups, loaded when the user first touches the map or opens one of them. */
 export const opened = lazyModule(() => import('./map-popups.tsx'));
 const ghost = lazyModule(() => import('./map-ghost.tsx'));
 export const drawnPlates = lazyModule(() => import('./plates.ts'));
@@ -19,7 +19,6 @@ export function useLazyMapPart<T>(
   useEffect(() => {
     if (wanted && !loaded) file.load().then(setHere, () => onMissing?.());
   }, [file, wanted, loaded, onMissing]);
-  // Use the module at once if another caller has already loaded it.
   return loaded ?? file.now();
 }
 

@@ -34,7 +34,7 @@ function FrayedEnd({
 }: {
   layout: MapLayout;
   curve: CableCurve;
-  /** Positions of the cut and of this end, per mille of the cable's length. */
+  /** The positions of the cut and of this frayed end along the cable, in thousandths of the cable's length. */
   cut: number;
   end: number;
 }) {
@@ -151,10 +151,7 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
   );
 }
 
-/**
- * Draws all network links. A highlight may suggest a link for the user to cut; it is drawn first, so that it does not
- * cover any link.
- */
+/** Draws all network links. The highlight that suggests a link to cut is drawn first, so that it covers no link. */
 export function MapCables({
   layout,
   cables,

@@ -46,10 +46,7 @@ export const LONG_QUEUE = 24;
 /** Distance between the boxes that depict a queue, as a fraction of the queue badge's height. */
 const STEP = 0.3;
 
-/**
- * The spacing of the small boxes that depict a host's request queue. On a phone they are packed closer, to leave room
- * for the text beside them.
- */
+/** Spacing of the boxes that depict a host's request queue. It is tighter on a phone, to leave room for the text. */
 const stepOf = ({ kind }: Scale): number => (kind === 'phone' ? 0.6 * STEP : STEP);
 
 export const queueSize = (layout: Scale, longest: string): ViewportSize => ({

@@ -68,7 +68,9 @@ function Wash({ ids, land, pattern, area }: Washes['areas'][number] & { ids: str
   );
 }
 
-/** Draws the sea, land and partition shading. `half` is true while previewing a cut being drawn. */
+/**
+ * Draws the sea, land and partition shading. `half` is true while the shading previews a cut that the user is drawing.
+ */
 export const MapLand = memo(function MapLand({
   layout,
   washes,
@@ -81,7 +83,6 @@ export const MapLand = memo(function MapLand({
   ids: string;
 }) {
   const outlines = layout.lands.map(({ id, kind, ring }) => ({ id, kind, d: pathOf(ring, true) }));
-  // Neighbouring countries get no coastline or border.
   const coasts = outlines.filter(({ kind }) => kind !== 'abroad');
   return (
     <>

@@ -25,8 +25,7 @@ const tetherPath = (layout: MapLayout, spot: PersonSpot, y: number): string => {
 export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: readonly Tether[] }) {
   return tethers.map(({ client, y }) => {
     const spot = layout.people.find((person) => person.client === client);
-    // Omit the line from a client's map pin to its controls if zooming has moved the pin near or past the map's right
-    // edge.
+    // Omit the line from a client's pin to its controls if zooming moved the pin near or past the map's right edge.
     const beyond = layout.scale > 1 && spot && spot.pin.x > layout.width - 3 * layout.unit;
     if (!spot || beyond) return null;
     const d = tetherPath(layout, spot, y);
@@ -73,8 +72,7 @@ export function MapPeople({
         data-carried={held ? '' : undefined}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !onEnter) return;
-          // Enter opens a menu, which takes the focus. Prevent the default action, so that the same key press does not
-          // also activate the menu.
+          // Enter opens a menu and focuses it. Prevent the same key press from also activating the menu.
           event.preventDefault();
           onEnter(client);
         }}

@@ -20,10 +20,7 @@ interface MapPopupsProps {
   readonly onDone: () => void;
 }
 
-/**
- * The popup that lists a city's replicas. It is lazy-loaded, because only some maps group several replicas under one
- * label.
- */
+/** The popup that lists a city's replicas. It is lazy-loaded, because only some maps group replicas under one label. */
 const cards = lazyModule(() => import('./city-card.tsx'));
 
 /** Loads the popups that list a city's replicas. A failed load is retried whenever a value label is selected. */

@@ -89,7 +89,7 @@ const useFontWidth = (): number => {
   return ratio;
 };
 
-/** Cut links: link id -> position of the cut, per mille from end a. */
+/** Maps the id of each cut link to the position of the cut, in thousandths of the link's length from end `a`. */
 export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, number> =>
   new Map(cables.filter(({ state }) => state === 'cut').map(({ fibre, where }) => [fibre, where]));
 
@@ -123,10 +123,7 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/**
- * Extends each side of a partition with the map's junctions (nodes without replicas) that lie between its hosts. This
- * helps to position the side's label.
- */
+/** Adds to each partition side the junctions (nodes without replicas) between its hosts, to help position its label. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
@@ -149,10 +146,7 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
     return curve ? [pointOnCable(curve, where)] : [];
   });
 
-/**
- * The hosts that the `focused` host cannot send to: those that cut links separate from it, plus those that `deafTo`
- * reports as unable to receive its messages.
- */
+/** The hosts that `focused` cannot send to, because of cut links or because `deafTo` says they cannot hear it. */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,

@@ -39,8 +39,7 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
               {character}
             </text>
           );
-        // Find the digit that was at this position before, to animate the flip from it. If a word was there, flip from
-        // blank.
+        // Find the previous digit at this position, to animate the flip from it. After a word, flip from blank.
         const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
         const flips = flipping && was !== character;
         const cellBox = {
@@ -149,7 +148,6 @@ const SMALL_LAMP = 0.86;
 const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
   copies?.map((replica) => replica.lamp) ?? [lamp];
 
-/** The host's colour tab and name, in the top band of a value label. */
 function SignName({ box, host, unit }: { box: SignBox; host: string; unit: number }) {
   const { x, y } = box.rect;
   return (
@@ -359,10 +357,7 @@ export function MapSigns({
   });
 }
 
-/**
- * Draws the leader badges separately from the replica buttons. Assistive tools click the centre of a button, and a
- * badge inside the button would shift that centre.
- */
+/** Draws leader badges outside the replica buttons, so as not to shift a button's centre, where assistive tools click. */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);

@@ -43,7 +43,7 @@ export interface MapStageProps {
   /** Size used until the element is measured, and for the prerendered first frame. */
   readonly initialSize: ViewportSize;
   readonly atlas?: MapAtlas;
-  /** Defaults to the phone layout below a width of 560 px. */
+  /** Which layout to use. The default is the phone layout if the width is below 560 px. */
   readonly kind?: LayoutKind;
   /** Enlarges the map's labels for presenter view. */
   readonly room?: PresenterScale;
@@ -64,15 +64,9 @@ export interface MapStageProps {
   readonly ghost?: boolean;
   /** Supplies the frame to paint. Polled once per animation frame. */
   readonly frameSource?: FrameSource;
-  /**
-   * Dotted lines from each client's marker on the map to that client's controls, which are to the right of the map.
-   * Drawn only on wide screens.
-   */
+  /** Dotted lines from each client's map marker to its controls at the right of the map. Wide screens only. */
   readonly tetherTo?: readonly Tether[];
-  /**
-   * Returns the sides into which the network splits if the given links are cut. By default, these are the connected
-   * components, each named after its places.
-   */
+  /** The sides that result from cutting these links. By default, the connected components, named after their places. */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
   /** Text of the tooltip shown while drawing a cut. Null hides the tooltip. */
   readonly bubble?: (preview: StrokePreview) => readonly BubblePart[] | null;
@@ -87,7 +81,10 @@ export interface MapStageProps {
   readonly onCable?: (fibre: string) => void;
   /** Returns the action for the button shown on a selected link. If absent, only `onCable` is called. */
   readonly cableAction?: (fibre: string) => MapAction | null;
-  /** The action offered on a tapped replica label. Without one, a tap only shows the reachable hosts. */
+  /**
+   * Returns the action to offer when the user taps a replica's label. Without one, a tap only shows the reachable
+   * hosts.
+   */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
   /**
@@ -113,10 +110,7 @@ export interface TrafficProps {
 
 export interface HighlightLayers {
   readonly onCables: (layout: MapLayout) => ReactNode;
-  /**
-   * Renders the highlights that go over the replicas' labels. `taken` lists the areas already occupied by the map's
-   * labels and by overlays.
-   */
+  /** Renders the highlights over the replicas' labels. `taken` lists the areas that labels and overlays occupy. */
   readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
 }
 

@@ -22,7 +22,10 @@ type ActionOf = ((id: string) => MapAction | null) | undefined;
 
 const MARGIN = 6;
 
-/** Bounds of the selected element. For a cable, a visible point on it where the button can go. */
+/**
+ * Returns the bounds of the selected map element. For a cable, returns a visible point on it where the action button
+ * can go.
+ */
 function placeOf(layout: MapLayout, { kind, id }: NonNullable<Picked>): Rect | null {
   if (kind === 'sign') return layout.signs.find(({ host }) => host === id)?.rect ?? null;
   const curve = layout.cables.find(({ fibre }) => fibre === id);
@@ -85,8 +88,7 @@ function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): vo
     const outside = (event: PointerEvent): void => {
       if (event.target instanceof Node && !menu.current?.contains(event.target)) onDone();
     };
-    // Listen for Escape on the whole document, because after a tap the keyboard focus may be on the tapped element
-    // rather than inside the menu.
+    // Listen on the whole document, because after a tap the focus may be on the tapped element, outside the menu.
     const escape = (event: globalThis.KeyboardEvent): void => {
       if (event.key !== 'Escape' || menu.current?.contains(document.activeElement)) return;
       event.stopPropagation();
@@ -101,10 +103,7 @@ function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): vo
   });
 }
 
-/**
- * Action menu for a map element. It reacts only to new presses, ignoring the emulated mouse events that follow the
- * opening tap.
- */
+/** Action menu for a map element. It ignores the emulated mouse events that follow the tap that opened it. */
 export function ActionMenu({
   layout,
   at,
@@ -125,7 +124,6 @@ export function ActionMenu({
   const pressed = useRef(false);
   const opener = useRef<Element | null>(null);
   useEffect(() => {
-    // Remember the focused element, then move the focus into the menu.
     opener.current ??= document.activeElement;
     menu.current?.querySelector('button')?.focus({ preventScroll: true });
   }, [menu]);

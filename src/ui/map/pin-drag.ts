@@ -4,15 +4,11 @@ import type { MapLayout } from '../../render/layout.ts';
 import type { DraggedPin, PinDragOptions } from './use-pin-drag.ts';
 import { positionIn } from './use-stroke.ts';
 
-/**
- * `SLACK` is how many pixels the pointer must move before a press becomes a drag. `REACH_UNITS` is how close to a
- * target the drag must end, in the map's drawing units.
- */
+/** A press becomes a drag after `SLACK` pixels. The drag must end within `REACH_UNITS` drawing units of a target. */
 const SLACK = 6;
 const REACH_UNITS = 2.6;
 
-// These geometry helpers are duplicated here on purpose. Importing them would make the bundler split the geometry code
-// of the first page load into two chunks.
+// Duplicated on purpose: importing these helpers would split the first page load's geometry code into two chunks.
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 const outside = (v: number, from: number, long: number): number =>
   Math.max(from - v, 0, v - from - long);

@@ -22,7 +22,7 @@ export const resetZoomButtonRect = (layout: MapLayout, label: string | undefined
     width,
     height,
   };
-  // Move the button up past any overlays in that corner, lowest first.
+  // Move the button up until it clears every overlay in its corner, checking the lowest overlay first.
   return layout.overlays
     .toSorted((a, b) => b.y - a.y)
     .reduce(

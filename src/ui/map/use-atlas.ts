@@ -9,10 +9,7 @@ import { lazyModule } from '../../store/app/lazy-module.ts';
 import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../text/map-choice.ts';
 
 export interface SignedAtlas extends MapAtlas {
-  /**
-   * Converts the list of labels, one per host, into the labels that this map shows. For example, it may merge the
-   * labels of all hosts in a city into one.
-   */
+  /** Converts the per-host labels into those that this map shows, e.g. by merging all labels in a city into one. */
   readonly gather?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
 }
 type AtlasOf = (scenario: Scenario) => SignedAtlas;
@@ -44,10 +41,7 @@ const country = lazyModule(async (): Promise<AtlasOf> => {
 const mapFor = (scenario: Scenario) =>
   isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? country : city;
 
-/**
- * Returns the cache key for a scenario's map geometry (atlas). It leaves out the services' settings and the background
- * clients, because they do not affect that geometry.
- */
+/** Returns the cache key for a scenario's map geometry, which service settings and background clients do not affect. */
 const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
   JSON.stringify([
     rest,

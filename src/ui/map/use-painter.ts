@@ -18,10 +18,7 @@ import { readPalette } from './palette.ts';
 import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
-/**
- * One frame to paint. `epoch` changes after a seek or a restart, which clears the crosses that mark where messages were
- * lost.
- */
+/** One frame to paint. `epoch` changes after a seek or restart, which clears the crosses that mark lost messages. */
 interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;
@@ -52,19 +49,13 @@ interface PainterInput {
   readonly cuts: readonly Point[];
   readonly still: boolean;
   readonly theme: string | undefined;
-  /**
-   * The map draws a cross on a cut link where a message has just been lost. This is called with the ids of those links
-   * whenever that set changes.
-   */
+  /** Called whenever the set of cut links that show a cross for a just-lost message changes. Receives their ids. */
   readonly onDeaths: (fibres: ReadonlySet<string>) => void;
 }
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/**
- * The gap in a cut link widens to fit the cross that marks a lost message. It stays wide for this long afterwards, so
- * that frequent losses do not make it flicker.
- */
+/** How long a cut link's gap stays widened for a lost message's cross, so that frequent losses do not flicker. */
 const GAP_STAYS_MS = 2000;
 
 const cleared = (

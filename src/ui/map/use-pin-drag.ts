@@ -1,16 +1,11 @@
-/**
- * A hook for dragging a client's marker (its pin) on the map to another host. A drag that starts on a marker never cuts
- * links.
- */
+/** A hook for dragging a client's marker (pin) to another host on the map. Such a drag never cuts links. */
 import { useEffect, useRef, useState } from 'react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import type { Point } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
 import type { PinDrag } from './pin-drag.ts';
 
-/**
- * A client's map marker while the user drags it: its position, and the host that it would be dropped on (null if none).
- */
+/** A client's map marker during a drag: its position, and the host that it would be dropped on (null if none). */
 export interface DraggedPin {
   readonly client: string;
   readonly at: Point;
@@ -48,8 +43,7 @@ export function usePinDrag(options: PinDragOptions): PinDragHandlers {
   const can = options.onCarry !== undefined;
   useEffect(() => {
     if (!can) return;
-    // Load the code for dragging a client's marker (pin). Until it has loaded, or if it fails to load, a press on a
-    // marker counts as a press on the map.
+    // Load the code for dragging a client's marker (pin). Without it, a press on a marker counts as one on the map.
     void import('./pin-drag.ts').then(
       (part) => setCarrying((now) => now ?? new part.PinDrag(() => latest.current, setCarried)),
       () => null,

@@ -10,7 +10,7 @@ import { strokeCuts, sparingRacks } from '../../render/stroke.ts';
 
 /** Pixels that the pointer must move before a press starts drawing a cut. */
 const SLACK = { mouse: 4, finger: 9 } as const;
-/** Half the hit width of a cable, in pixels. */
+/** How far from a cable, in pixels, a pointer still hits it. */
 const REACH = { mouse: 12, finger: 22 } as const;
 /** A touch cannot start drawing a cut within this many pixels of a side edge, where the OS has its own gestures. */
 const EDGE = 32;

@@ -68,7 +68,7 @@ const pixels = (delta: number, mode: number, page: number): number =>
       ? delta * page
       : delta;
 
-/** Converts a wheel event to a view change: vertical zooms about the pointer, horizontal pans. */
+/** Converts a wheel event to a view change: vertical scrolling zooms about the pointer, and horizontal scrolling pans. */
 const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSize): Change => {
   const dx = pixels(event.deltaX, event.deltaMode, width);
   const dy = pixels(event.deltaY, event.deltaMode, height);
@@ -78,10 +78,7 @@ const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSi
   return (view) => zoomedView(view, at, factor);
 };
 
-/**
- * Handles wheel events on the map. It adds a native, non-passive listener so that it can call `preventDefault`, because
- * the wheel must not scroll or zoom the whole page.
- */
+/** Handles the wheel on the map with a non-passive listener, so that it can stop the page from scrolling or zooming. */
 const useWheel = (
   stage: RefObject<HTMLElement | null>,
   { size, drawing }: Options,

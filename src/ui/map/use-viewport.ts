@@ -21,7 +21,6 @@ export const useMapViewport = (whole: MapLayout, view: MapViewTransform): MapVie
 
 type Wash = typeof washesOf;
 
-/** Caches the lazy-loaded code that shades the sides of a partition. */
 let fetched: Wash | null = null;
 
 /** Lazy-loads the partition shading. Null until loaded; the map is usable without shading. */
@@ -71,10 +70,7 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 
 const NO_PLATES: Plates = { chips: [], counter: null };
 
-/**
- * Positions the labels of the partition's sides and the quorum counter on the map. Recomputes them only when their text
- * changes, or after a zoom or pan.
- */
+/** Places the partition's side labels and the quorum counter on the map. Reruns only on a text change, zoom or pan. */
 export const usePlates = (
   { whole, view, layout }: MapViewport,
   { chips, counter, signs }: MapModel,

@@ -83,10 +83,7 @@ function usePreloadSystemPage(panel: PanelId | null): void {
   }, [panel, words, language]);
 }
 
-/**
- * Returns the panel to show. The `why` panel, which explains a violation, supports only registers and CRDTs. For other
- * data types, the `cases` panel is shown instead.
- */
+/** The panel to show. `why`, which explains a violation, needs a register or CRDT; other data types get `cases`. */
 function shownPanel({ panel, scenario }: State): PanelId | null {
   if (panel !== 'why') return panel;
   const { merges, isRegister } = focusOf(scenario);

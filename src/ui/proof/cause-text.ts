@@ -133,10 +133,7 @@ function cutText(
   return text.unsent({ ...who, place, fibres, holder: placeName(words, holder) });
 }
 
-/**
- * Returns the cut links behind a violation: the link that dropped the message, else those separating the two
- * replicas.
- */
+/** Returns the cut links behind a violation: the one that dropped the message, else those separating the two replicas. */
 export function causeLinks(
   evidence: EvidenceContext,
   violation: FoundViolation,

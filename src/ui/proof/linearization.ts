@@ -7,10 +7,7 @@ import { operationsWithReplies } from '../text/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];
-  /**
-   * Orders the chains of operations. It is the earliest completion of any operation in this chain, or the latest
-   * invocation if that is earlier.
-   */
+  /** The chain's sort key: the earliest completion of its operations, or their latest invocation if that is earlier. */
   readonly at: number;
 }
 
@@ -23,17 +20,14 @@ const changes = ({ op, outcome }: OperationRecord): boolean =>
 const sawOf = (one: OperationRecord): number | null =>
   one.seen?.id ?? (changes(one) ? null : INITIAL);
 
-/**
- * Returns a valid sequential order of one wallet's answered or observed operations. The input must be linearizable and
- * sorted by invocation.
- */
+/** A valid sequential order of a wallet's answered or observed operations. Needs linearizable input in call order. */
 export function linearizationOf(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] {
   const answers = new Set(operationsWithReplies(operations));
   const seen = new Set([...answers].map(sawOf));
   const writers = new Map<number, OperationRecord>();
-  /** By version: the operations that read it, followed by the update that replaced it. */
+  /** For each version, the operations that read it, followed by the update that replaced it. */
   const followers = new Map<number, OperationRecord[]>();
   for (const one of operations) {
     if (!answers.has(one) && !(one.outcome !== 'failed' && seen.has(one.id))) continue;

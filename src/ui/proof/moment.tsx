@@ -59,10 +59,7 @@ export function MomentPlate(shown: ShownMoment) {
   );
 }
 
-/**
- * Builds the map layers that highlight the links and replicas involved in a violation. They are drawn only while the
- * playhead is at the moment that caused the violation.
- */
+/** Map layers that highlight a violation's links and replicas while the playhead is at the moment that caused it. */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
   onSigns: (layout, taken) => <HighlightedReplicas {...{ shown, layout, taken, frame }} />,
@@ -185,7 +182,7 @@ function Plate(props: {
   );
 }
 
-/** Returns the nearest rectangle around `at` that overlaps none of `avoid`. It may cover cables. */
+/** Returns the rectangle nearest to `at` that overlaps none of `avoid`. It may cover network links. */
 function placeLabelNear(
   layout: MapLayout,
   at: Point,

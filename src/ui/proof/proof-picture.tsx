@@ -93,10 +93,7 @@ function Strips({ layout, picture, letter }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/**
- * Draws a marker on the violation diagram at the first event after which no valid order of the operations exists,
- * whatever happens later.
- */
+/** Marks on the violation diagram the first event after which no valid order of the operations is possible. */
 function Since({ layout, picture }: Part) {
   const { since, top, height } = layout;
   if (!since) return null;

@@ -41,8 +41,7 @@ export function recordPicture(
         bar: {
           text: `${letter(place)}: ${operationNotation(records, operation)}`,
           note: noteOf(strings, partOf(place)),
-          // If the history has no timing (`at` is absent), every operation is drawn from 0 to 1, so that they all look
-          // concurrent.
+          // Without timing (`at` is absent), draw every operation from 0 to 1, so that they all look concurrent.
           call: at?.call ?? 0,
           end: at?.end ?? 1,
           part: partOf(place),

@@ -33,10 +33,7 @@ export interface RunProof {
   readonly fine: string | null;
 }
 
-/**
- * Builds the explanation of a violation in a simulated run. `interventions` must include both the faults scripted in
- * the scenario and those that the user injected.
- */
+/** Explains a violation in a simulated run. `interventions` must include both scripted and user-injected faults. */
 export function runProof(
   text: ProofMessages,
   evidence: EvidenceContext,

@@ -1,7 +1,4 @@
-/**
- * Closes the panel and moves playback to the moment that caused a violation. When playback later resumes, it continues
- * from the position it had before.
- */
+/** Closes the panel and shows the moment that caused a violation. Playback later resumes from where it was before. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
 import type { App } from '../../store/state/app.ts';

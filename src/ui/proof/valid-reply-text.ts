@@ -19,7 +19,8 @@ export function validReplyText(
 }
 
 /**
- * The last update completed before the violating operation began, if its value was certainly a valid reply. Else null.
+ * Returns the last update that completed before the violating operation began, if its value would certainly have been a
+ * valid reply. Otherwise returns null.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],

@@ -57,8 +57,7 @@ export function firstFrame(): string {
       ))}
     </div>
   );
-  // `sharePaths` replaces repeated SVG paths with <use> references. Apply it to each map separately, because a <use>
-  // may not render a path that is defined in a hidden SVG.
+  // Replace repeated paths with <use> within each map only, since a <use> may not render a path in a hidden SVG.
   return renderToStaticMarkup(<AppShell shell={shell} map={map} />)
     .split(/(?=<div class="map-place still")/)
     .map(sharePaths)

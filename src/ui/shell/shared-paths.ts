@@ -1,12 +1,6 @@
-/**
- * The minimum length, in characters, of an SVG path that is worth defining once and reusing with <use>. A shorter path
- * takes less markup than the reference would.
- */
+/** Minimum length, in characters, of an SVG path to reuse with <use>. A shorter one is smaller than the reference. */
 
-/**
- * A repeated SVG path is defined once and referenced only if its data has at least this many characters. For a shorter
- * path, the reference would be longer than the path.
- */
+/** Minimum length, in characters, of an SVG path to reuse with <use>. A shorter one is smaller than the reference. */
 const WORTH_SHARING = 60;
 const MAP = /<svg class="map-layer"[^>]*>/;
 const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;

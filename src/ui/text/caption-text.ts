@@ -23,7 +23,7 @@ export interface CaptionText {
   readonly main: string;
   /** Smaller text on the same line as `main`. */
   readonly aside: string | null;
-  /** Smaller text on its own line. */
+  /** Smaller text, shown on a line of its own. */
   readonly small: string | null;
 }
 
@@ -241,15 +241,14 @@ function joinedText(words: Messages, state: CaptionState): string {
   return `${free.joined} ${isBusy ? free.cutOne : free.act}`;
 }
 
-/** The caption for violations caused by replication lag or a race since the network last changed, or null. */
+/** Returns a caption if replication lag or a race has caused a violation since the network last changed, else null. */
 function whyViolated({ free }: Messages, state: CaptionState): string | null {
   const { violations, periods, epoch } = state.slice;
   // Ignore violations from before a mode switch; they belong to the previous mode.
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
   const serial = serialLevelIn(mainService(state.scenario), currentMode(state));
-  // This function explains violations caused by replication lag. At consistency level SERIAL, lag cannot cause one
-  // (only an injected bug can), so there is nothing to explain.
+  // This function explains violations caused by replication lag, and lag cannot cause one at level SERIAL.
   if (serial === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';
@@ -261,10 +260,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   return raced ? free.race : free.lag;
 }
 
-/**
- * Returns a sentence naming the sites that have no replica of their own and whose clients are cut off from the host
- * that they use. Null if there is no such site.
- */
+/** A sentence naming the sites without a replica whose clients are cut off from their host; null if there are none. */
 export function strandedText(
   words: Messages,
   { scenario, slice }: Pick<CaptionState, 'scenario' | 'slice'>,
@@ -292,7 +288,10 @@ function outOfAction({ scenario, run, playhead, slice }: CaptionState): Readonly
 const without = (hosts: readonly string[], out: ReadonlySet<string>): readonly string[] =>
   hosts.filter((host) => !out.has(host));
 
-/** The caption for a partition under custom quorums. A payment needs both quorums; a balance check only the read one. */
+/**
+ * The caption for a partition under custom quorums. A payment needs a read and a write quorum; a balance check needs
+ * only a read quorum.
+ */
 function byLevelsText(words: Messages, state: CaptionState, cut: string): string {
   const { free } = words;
   const { slice } = state;

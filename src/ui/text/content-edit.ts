@@ -1,4 +1,4 @@
-/** An edit to a list or text value, which cannot be described by an amount. */
+/** Describes edits to list and text values, which unlike payments have no amount. */
 import type { OperationRecord } from '../../engine/index.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 

@@ -58,10 +58,7 @@ export function clientName(
   return personName(words, scenario.clients[operation.client]?.id ?? '');
 }
 
-/**
- * Returns a version's value in rupees, taken from a reply and never computed from the request. Null if no reply
- * reported it.
- */
+/** A version's value in rupees as reported by a reply, never computed from the request. Null if no reply gave it. */
 export function dataOf({ operations }: EvidenceContext, version: number): number | null {
   const writer = operations.get(version);
   if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;

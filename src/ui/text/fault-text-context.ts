@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names the place where a client is. Normally that is `host`. If `host` is the client's default host but lies at
- * another site than the client, it is the client's own home, and `home` is true.
+ * Names a client's location, normally after `host`. If `host` is the client's default host but is at a different site,
+ * names the client's home instead and sets `home` to true.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

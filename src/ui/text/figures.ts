@@ -11,10 +11,7 @@ export type Grade = 'good' | 'partial' | 'bad' | 'none';
 export const COUNTS_BELOW = 20;
 /** The lowest availability rated good: the smallest value that rounds to 95%. */
 const GOOD_FROM = 0.945;
-/**
- * Availability below this is rated bad. It is low so that a side serving reads but refusing writes is rated only
- * degraded.
- */
+/** Availability below this is rated bad. It is low so that a side which serves only reads is rated merely degraded. */
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, adding a decimal rather than rounding to 0 or 100. */
@@ -57,10 +54,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/**
- * The title of the chart of lagging replicas. If the service stores several kinds of data, the title adds that the
- * chart covers all of them.
- */
+/** The title of the lagging-replicas chart. For a service with several kinds of data, it adds that all are covered. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

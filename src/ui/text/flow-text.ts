@@ -154,8 +154,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // The status icon for a call whose reply is overdue: a check mark if the caller has stopped retrying and the call
-  // took effect anyway, and otherwise pending.
+  // The icon for an overdue call: a check mark if retries have stopped and it took effect anyway, else pending.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {
@@ -165,10 +164,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
   };
 }
 
-/**
- * Returns the text shown on the map beside a message of a multi-step payment that the user made. Returns undefined if
- * the message should get the default label.
- */
+/** The map label for a message of the user's multi-step payment, or undefined if it should get the default label. */
 export function flightLabel(
   speech: FlowWords,
   flight: FlightFrame,
@@ -181,8 +177,7 @@ export function flightLabel(
   )[flight.to];
   const call = trail?.calls.findLast((one) => one.service === service);
   if (call) return callName(speech, call);
-  // This message is a call between services, but the run summary that would give its name has not arrived yet. Show a
-  // placeholder until it does.
+  // This is a call between services. Show a placeholder until the run summary that gives its name arrives.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
   return trail && trail.operation.outcome !== null ? speech.says.map.status : undefined;
 }

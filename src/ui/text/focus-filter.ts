@@ -20,8 +20,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // Some of this log line's replicas were filtered out. Its `count` of events cannot be split by replica, so assume
-    // one event for each replica that remains.
+    // Some of this line's replicas were filtered out. `count` cannot be split by replica, so assume one event each.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

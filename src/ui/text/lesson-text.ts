@@ -80,7 +80,6 @@ export function readingValueText(
   return unit === 'percent' ? `${value}\u00a0%` : count(value);
 }
 
-/** Formats a metric's name and value as "name: value". */
 export const readingText = (
   context: LessonTextContext,
   name: string,
@@ -147,10 +146,7 @@ export function gateText(
   return areBoth ? context.says.deeds.bothPay : lessonActionText(context, scenario, acts[0]!);
 }
 
-/**
- * Returns a lesson step's caption with its metric values filled in. `readings` is null while they are being
- * computed.
- */
+/** Returns a lesson step's caption with its metric values filled in. `readings` is null until they are computed. */
 export function stepText(
   context: LessonTextContext,
   { lesson, step, scenario }: { lesson: Lesson; step: LessonStep; scenario: Scenario },

@@ -37,10 +37,7 @@ export function nodesOf({ sites, hosts }: Scenario): Record<string, LonLat> {
   );
 }
 
-/**
- * When several hosts share a site, the site's cables are drawn to only one node. This maps each of the other hosts to
- * that node.
- */
+/** Cables are drawn to only one node per site. This maps each of a site's other hosts to that node. */
 export function besideOf(
   { hosts }: Scenario,
   nodeAt: (site: string) => string,

@@ -11,8 +11,7 @@ export function noticeText(words: Messages, notice: Notice): string {
   const number = (name: string): number => Number(parameters[name] ?? 0);
   const rerouted = { via: placeName(words, text('via')), extra: number('extra') };
   switch (key) {
-    // The notices about interventions normally use lazy-loaded messages. These two generic texts are the fallback for
-    // when those messages could not be loaded.
+    // Generic fallbacks for the notices about interventions, in case their own messages could not be lazy-loaded.
     case 'handDone':
       return notices.notFetched;
     case 'handNothing':

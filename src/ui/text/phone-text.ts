@@ -33,8 +33,7 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A key named `service:key` whose value is a list is only a record of payments forwarded to another service, so its
-  // reply holds no balance.
+  // A `service:key` key with a list value only records payments forwarded to another service, and has no balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
@@ -71,10 +70,7 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
 });
 
-/**
- * Builds the result text that a client shows for an operation sent to `host`. `shown` is the last value that the client
- * saw, if that value is not a plain number.
- */
+/** The result text of an operation sent to `host`. `shown` is the client's last seen value, if not a plain number. */
 export function ticketText(
   words: Messages,
   operation: OperationRecord,
@@ -104,8 +100,7 @@ export function ticketText(
       );
     case 'ok':
       if (pays) {
-        // If the key holds text (shown as `lines`), `balance` is only its character count, so do not show it as money
-        // left.
+        // For a text key (shown as `lines`), `balance` is only a character count, so do not show it as money left.
         const isCounted = balance !== null && shown?.as !== 'lines';
         const left = isCounted ? text.left({ left: balance }) : '';
         return ticket('paid', text.paid, itemText(words, operation) ?? left);

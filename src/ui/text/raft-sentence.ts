@@ -35,8 +35,7 @@ export function raftSentence(
         other: parts.replica(happening.to),
       });
     case 'appended': {
-      // The second argument describes a log entry that no client wrote. A negative id marks data carried over by a mode
-      // switch; any other such entry is a leader's no-op.
+      // An entry that no client wrote holds data from a mode switch if its id is negative, or else a leader's no-op.
       const what = parts.what(happening.id, happening.id < 0 ? whose.brought : whose.noOp);
       return text.appended({ place, what, index: happening.index });
     }

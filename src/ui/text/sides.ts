@@ -3,10 +3,7 @@ import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../../i18n/names.ts';
 
-/**
- * Returns a function that maps a site to its city. The function returns the site itself if the site has no hosts, or if
- * the scenario has only one city.
- */
+/** Returns a function from a site to its city, or to the site itself if it has no hosts or there is only one city. */
 export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
   const machines = new Set(hosts.map(({ site }) => site));
   const cities = new Map(sites.map(({ id, region }) => [id, region]));
@@ -17,10 +14,7 @@ export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
 const hasCities = ({ sites }: Scenario): boolean =>
   new Set(sites.flatMap(({ region }) => region ?? [])).size > 1;
 
-/**
- * True if a partition could separate hosts within one city. That requires a scenario with several cities, at least one
- * of which has more than one host.
- */
+/** True if the scenario has several cities and one has more than one host, so that a partition could split a city. */
 export const hasTornCities = (scenario: Scenario): boolean => {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts.map(({ site }) => cityOf(site));

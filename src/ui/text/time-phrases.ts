@@ -77,8 +77,7 @@ export function branchDisplayName(
   const { run } = branch;
   const { system } = runDifference(onScreen, run);
   const difference = interventionDifference(context, onScreen, branch);
-  // `also` extends a branch's name with how its interventions differ from the current run's. A name such as the mode
-  // alone could fit several branches.
+  // Appends to a branch's name how its interventions differ from the current run's, to tell similar branches apart.
   const also = (name: string): string => (difference === null ? name : `${name} · ${difference}`);
   switch (system) {
     case 'scenario':
@@ -137,8 +136,7 @@ function interventionDifference(
       (intervention.kind === 'invoke') === asked;
     const more = there.filter(counts);
     if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
-    // `less` lists the interventions that the run on screen has and the other branch lacks. Those after the branch's
-    // end (`until`) are ignored, because the branch never reached that time.
+    // The interventions that the other branch lacks. Ignore those after its end (`until`), which it never reached.
     const less = here.filter((intervention) => intervention.at <= until && counts(intervention));
     if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
     const [far] = moved

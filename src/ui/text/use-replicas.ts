@@ -1,7 +1,4 @@
-/**
- * A hook that gives the map's labels the replicas' states. The states come from animation frames, but are rendered in
- * the same pass as updates of the store.
- */
+/** A hook that gives the map's labels the replicas' states from animation frames, rendered along with store updates. */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { App, ReplicaFrame } from '../../store/state/app.ts';
@@ -32,8 +29,7 @@ export function useReplicas(app: App): readonly ReplicaFrame[] {
       if (same(frame.replicas, latest)) return;
       const first = latest === NONE;
       latest = frame.replicas;
-      // Render the first frame synchronously; otherwise the value labels would appear late and play their flip
-      // animation.
+      // Render the first frame synchronously, or the value labels would appear late and play their flip animation.
       if (first) flushSync(() => setShown(latest));
     });
     return () => {

@@ -3,10 +3,7 @@
  * for that lock. Without Web Locks, only a timeout detects it.
  */
 
-/**
- * The message that a worker posts once it holds its Web Lock, whose release later tells the page that the worker has
- * died. The page's other message listeners never see this message.
- */
+/** A worker posts this once it holds the Web Lock whose release signals its death. Other listeners never see it. */
 const HELD = 'held';
 
 /** Returns a random lock name, because lock names are shared by all tabs. */

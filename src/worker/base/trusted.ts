@@ -1,7 +1,4 @@
-/**
- * All web workers are created through this file, because the Content Security Policy requires their script URLs to pass
- * through a Trusted Types policy.
- */
+/** All web workers are created here, because the CSP requires their script URLs to pass a Trusted Types policy. */
 import { lifelineName, watchLifeline } from './lifeline.ts';
 
 /** The subset of Trusted Types used here; TypeScript's DOM library does not declare them yet. */

@@ -21,10 +21,10 @@ export type OpenTrial = (
   died: () => void,
 ) => () => void;
 
-/** Starts a batch worker for lessons. It accepts many requests and answers them in order. */
+/** Starts a batch worker for lessons. The worker accepts many requests and answers them in order. */
 export type OpenExaminer = OpenConnection<ToExaminer, FromExaminer>;
 
-/** The worker's URL is relative to this file, so the app works under any base path. */
+/** Starts a batch worker. Its URL is relative to this file, so the app works under any base path. */
 function open(hear: (message: never) => void, died: (detail: string) => void) {
   const worker = new Worker(new URL('./batch.worker.ts', import.meta.url), { type: 'module' });
   return connect<ToTrial | ToExaminer | TaskQuestion | WatchQuestion>(worker, hear, died);

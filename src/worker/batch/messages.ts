@@ -33,7 +33,7 @@ export interface BugSearchResult {
 export type FromTrial =
   /** The measurements of one sampled run. Sent once per run, in order. */
   | { readonly kind: 'sampled'; readonly values: Sampled }
-  /** Progress: this many runs so far, none violating the property. */
+  /** Progress report: `runs` runs have been tried so far, and none violated the property. */
   | { readonly kind: 'tried'; readonly runs: number }
   /** A violation was found after this many runs, and is being shrunk. */
   | { readonly kind: 'broken'; readonly runs: number }

@@ -30,10 +30,7 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
   readonly rungs: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
 }
 
-/**
- * Checks a run's history against each consistency model. The report leaves out the values that operations read and
- * wrote, because the main thread already has them.
- */
+/** Checks a run's history against each consistency model. Omits the operations' values, which the main thread has. */
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
   { services }: Pick<Scenario, 'services'>,
@@ -69,10 +66,7 @@ export function explainedReportOfRun(
   return { ...report, rungs: Object.fromEntries(rungs) as ExplainedModelReport['rungs'] };
 }
 
-/**
- * Checks an imported history against each consistency model. Null if it is unreadable or is not a history of
- * registers.
- */
+/** Checks an imported history against each consistency model. Null unless it is a readable history of registers. */
 export function explainedReportOfImported(
   record: ReadRecord,
   judged: JudgedRecord,

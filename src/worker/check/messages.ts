@@ -69,10 +69,7 @@ export type FromJudge =
        */
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
-      /**
-       * Two progress fractions from 0 to 1. `read` is how much of the file has been read. `explained` is how much of
-       * the current history the checker has found a valid order for.
-       */
+      /** Progress from 0 to 1: how much of the file is `read`, and how much of this history has a valid order. */
       readonly read: number;
       readonly explained: number;
     }

@@ -1,7 +1,4 @@
-/**
- * Main-thread client of the engine worker. It requests one frame at a time, and restarts a dead or silent worker from
- * the run's checkpoint.
- */
+/** Main-thread client of the engine worker. It requests frames one by one, and restarts a dead or silent worker. */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Branch } from '../shared/slice-types.ts';
 import { AHEAD } from '../shared/messages.ts';
@@ -42,10 +39,7 @@ export class EngineClient {
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
   private channel: WorkerChannel | null = null;
-  /**
-   * Messages to the worker that are held back until the next call of `watch`. Null when messages are being posted
-   * immediately.
-   */
+  /** Messages to the worker that are held until the next call of `watch`. Null while messages are posted at once. */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
   private runs = 0;
   private question = 0;
@@ -56,10 +50,7 @@ export class EngineClient {
   private loading = false;
   private readonly watchdog = new Watchdog();
   private spare: Float64Array | null = null;
-  /**
-   * Decodes the worker's run summaries. Each may be a delta from the previous one, so this must be given all of them,
-   * even those of a run that has since been replaced.
-   */
+  /** Decodes run summaries. Each may be a delta from the last, so it needs them all, even those of a replaced run. */
   private readonly slices = new SliceReceiver();
   private feed = new FeedReceiver();
   /** Unanswered queries about the current run, resent if the worker is replaced. */
@@ -114,13 +105,13 @@ export class EngineClient {
     }
     const { current, before } = this;
     if (before?.checkpoint.run === checkpoint.run) {
-      // The user went back before the new run finished loading, so resume the previous one.
+      // The user returned to the previous run before the new one finished loading, so resume the previous run.
       this.post({ type: 'drop', runId: this.runId });
       this.before = null;
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // Keep the old run paused for a quick return, unless a pending intervention would alter it unseen.
+    // Keep the old run, paused, so that returning to it is quick, unless a pending intervention would change it unseen.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
@@ -213,10 +204,7 @@ export class EngineClient {
     if (before.inside !== watching.inside) this.postInspect(watching.inside);
   }
 
-  /**
-   * Call on every animation frame with the real time that has passed. Sends any deferred messages, and replaces the
-   * worker if it has owed a reply for too long.
-   */
+  /** Call on every animation frame. Sends deferred messages, and replaces the worker if a reply is long overdue. */
   watch(elapsedMs: number): void {
     const { unsent } = this;
     this.unsent = null;
@@ -323,8 +311,7 @@ export class EngineClient {
         this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // Ignore frames while the run is loading. If the run was just resumed, such a frame may answer a request made
-        // before the pause.
+        // Ignore frames during loading: just after a resume, they may answer a request made before the pause.
         if (this.loading) return;
         if (slice) this.listener.onSlice(slice);
         this.onFrameMessage(current, message);
@@ -366,8 +353,7 @@ export class EngineClient {
     const frontier = Math.max(current.checkpoint.frontier, frame.time);
     current.checkpoint = { ...current.checkpoint, playhead: frame.time, frontier };
     if (message.settled) this.hasShown();
-    // Pass on event log data (`feed`) and inspector data (`inside`) only if their panel is still open. It may have
-    // closed while the message was in flight.
+    // Pass on event log (`feed`) and inspector (`inside`) data only if the panel has not closed in the meantime.
     if (message.feed && this.watching.feed) this.listener.onFeed(this.feed.unpack(message.feed));
     if (message.inside && this.watching.inside) this.listener.onInside(message.inside);
     this.listener.onFrame(frame, message.outlook, message.settled && !this.frameOvertaken);

@@ -37,17 +37,14 @@ export class Watchdog {
     this.silentMs = 0;
   }
 
-  /**
-   * Adds `elapsedMs` to the time spent waiting for a reply. True if that exceeds the timeout, which grows with
-   * `operations`.
-   */
+  /** Adds `elapsedMs` to the wait for a reply. True if the wait exceeds the timeout, which grows with `operations`. */
   timesOut(elapsedMs: number, operations: number): boolean {
     this.silentMs += elapsedMs;
     const allowedMs = this.isLoadingCode ? LOADING_MS : SILENCE_MS + PER_OPERATION_MS * operations;
     return this.silentMs > allowedMs;
   }
 
-  /** Counts a restart. False if there were too many since the worker last recovered. */
+  /** Counts a restart. Returns false if there have been too many since the worker last recovered. */
   mayRestart(): boolean {
     return ++this.restarts <= MOST_RESTARTS;
   }

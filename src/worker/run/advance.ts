@@ -1,7 +1,4 @@
-/**
- * Advances a simulation, handing it each intervention only just before that is due. A clone of the simulation therefore
- * never contains future interventions.
- */
+/** Advances a simulation, giving it each intervention only just before it is due, so clones hold no future ones. */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

@@ -1,7 +1,4 @@
-/**
- * Compares operation outcomes in two runs. Ids differ between runs, so operations are matched by client, request and
- * invocation time.
- */
+/** Compares operation outcomes in two runs. Their ids differ, so operations are matched by client, request and time. */
 import type {
   ComparedOutcome,
   OperationDifference,

@@ -1,7 +1,4 @@
-/**
- * Computes extra values for the map to display: those stored by services other than the selected one, and each host's
- * contribution to a value that is a sum of writes.
- */
+/** Computes extra values for the map: those of the unselected services, and each host's share of a summed value. */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
@@ -9,7 +6,7 @@ import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/** The key to display for a service: `inView` if it has that, else a client's key, else its first key. */
+/** The key to display for a service: `inView` if the service has that key, else a client's key, else its first key. */
 function shownKeyOf(
   { services, clients }: Scenario,
   service: string,

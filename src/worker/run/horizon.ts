@@ -45,10 +45,7 @@ export class Horizon {
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /**
-   * Restarts the recording of the moments at which playback should slow down. Moments already recorded beyond the
-   * simulation's current time are discarded.
-   */
+  /** Restarts recording the moments at which playback should slow down, dropping any after the simulation's time. */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
     this.userMoments.dropAfter(now);
@@ -126,10 +123,7 @@ export class Horizon {
     return changed;
   }
 
-  /**
-   * Scans the history for new operations issued by the user. To avoid needless scans, it is called only when the time
-   * of a scheduled user request has just passed.
-   */
+  /** Scans the history for the user's new operations. It runs only once a scheduled user request is due, to save work. */
   private findOperations(simulation: Simulation): void {
     const { history } = simulation;
     for (; this.seenOperations < history.length; this.seenOperations++) {

@@ -1,7 +1,4 @@
-/**
- * Receives the messages sent to the worker. The worker starts with a small, Raft-only engine. When a message needs the
- * full engine, messages are queued until that has loaded.
- */
+/** Receives the worker's messages. If one needs more than the Raft-only engine, they wait for the full engine to load. */
 import {
   composeSimulation,
   interventionNeedsFullEngine,
@@ -22,7 +19,7 @@ export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
 
 export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   let fullEngine: CreateSimulation | null = null;
-  /** Messages queued during a fetch, or null if no fetch is in progress. */
+  /** Messages queued while the engine's code is being fetched, or null if no fetch is in progress. */
   let waiting: ToWorker[] | null = null;
   const post = (message: FromWorker): void => ports.post(message, []);
 
@@ -58,8 +55,7 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     try {
       fullEngine = await ports.loadFullEngine();
     } catch {
-      // This load is only a prefetch, so ignore a failure. A run that needs the full engine will load it again and
-      // report the error.
+      // Ignore a failed prefetch. A run that needs the full engine will load it again and report the error.
     }
   };
 
@@ -79,8 +75,7 @@ const breaksSomething = (message: ToWorker): boolean =>
 
 function needsMore(message: ToWorker): boolean {
   if (message.type === 'load') {
-    // An undone intervention can be redone, so the full engine must be loaded if any of those needs it, just as if the
-    // run itself does.
+    // Undone interventions can be redone, so the full engine is needed if they or the run itself need it.
     return (
       message.checkpoint.undone.flat().some(interventionNeedsFullEngine) ||
       needsFullEngine(message.checkpoint.run)
@@ -89,10 +84,7 @@ function needsMore(message: ToWorker): boolean {
   return 'interventions' in message && message.interventions.some(interventionNeedsFullEngine);
 }
 
-/**
- * True if the run needs more than the small Raft-only engine. An error is ignored here, because it will be thrown
- * again, and reported, when the worker starts the run.
- */
+/** True if the small Raft-only engine cannot run this. Errors are ignored, as starting the run will report them. */
 function needsFullEngine(run: Run): boolean {
   try {
     return plainRaft(run) === null;

@@ -11,10 +11,7 @@ import type {
 import type { Focus } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/**
- * Returns how long `known`, the value that a client last saw, has been out of date, meaning that it lacks an
- * acknowledged write. Returns null if it is still up to date.
- */
+/** Returns how long `known`, the value a client last saw, has lacked an acknowledged write, or null if it is current. */
 export function outOfDate(
   simulation: Simulation,
   focus: Pick<Focus, 'service' | 'key' | 'merges'>,
@@ -27,10 +24,7 @@ export function outOfDate(
   return since === null ? null : simulation.now - Math.min(simulation.now, Math.max(since, seenAt));
 }
 
-/**
- * Returns the finish time of the first acknowledged update that the CRDT value `known` has not merged, or null if it
- * has merged them all.
- */
+/** The finish time of the first acknowledged update that the CRDT value `known` has not merged; null if none. */
 function notMergedSince(
   simulation: Simulation,
   { service, key }: Pick<Focus, 'service' | 'key'>,
@@ -83,10 +77,7 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
   );
 }
 
-/**
- * Returns the operations that a version derives from. A blind write (no prior read) derives from all that finished
- * before it began.
- */
+/** The operations that a version derives from. A blind write derives from all that finished before it began. */
 function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {
   const chain: OperationRecord[] = [];
   for (let at = version; at !== INITIAL;) {

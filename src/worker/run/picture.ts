@@ -15,15 +15,9 @@ import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.t
 import { focusOf } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/**
- * How long the cross that marks a dropped message stays on the map. In simulated time, so that seeking is
- * reproducible.
- */
+/** How long the cross that marks a dropped message stays on the map, in simulated time so that seeks are reproducible. */
 export const CROSS_STAYS: Micros = 1_500_000;
-/**
- * How long a cross stays on the map where a background message, such as a heartbeat, was dropped. It is shorter than
- * for other messages, so that crosses do not pile up.
- */
+/** How long a cross marks a dropped background message, such as a heartbeat. Short, so that crosses do not pile up. */
 const BACKGROUND_CROSS_STAYS: Micros = 300_000;
 
 export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
@@ -41,10 +35,7 @@ export function servesUserOperation(
   return flight.serves !== 0 && userOps.has(flight.serves);
 }
 
-/**
- * The kinds of message that carry the reply to a client's operation. Replication messages and their acknowledgements
- * are not among them.
- */
+/** The kinds of message that carry the reply to a client's operation, excluding replication and its acknowledgements. */
 const OWN_KINDS: ReadonlySet<string> = new Set(['reply', 'forward-reply', 'not-leader']);
 
 function weightOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>): Weight {
@@ -59,7 +50,7 @@ function legAt(route: readonly Leg[], now: Micros): Leg | undefined {
   return route.find((leg) => now < leg.exit) ?? route.at(-1);
 }
 
-/** Returns the progress along a leg in per mille; 0 before the leg begins. */
+/** Returns a message's progress along one leg of its route, in thousandths; 0 before the leg begins. */
 function progress(leg: Leg, now: Micros): number {
   if (now <= leg.enter) return 0;
   if (now >= leg.exit) return 1000;
@@ -93,8 +84,7 @@ function flightFrame(
   { now, replicas }: Simulation,
   userOps: ReadonlyMap<OperationId, unknown>,
 ): FlightFrame | null {
-  // A `sentAt` in the future means that the message was lost and is waiting to be retransmitted. Do not draw it until
-  // then.
+  // A `sentAt` in the future means that the message was lost and awaits retransmission, so do not draw it yet.
   if (flight.sentAt > now) return null;
   const weight = weightOf(flight, userOps);
   const { death } = flight;
@@ -174,8 +164,7 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       up,
       paused,
       role: facts?.role ?? 'member',
-      // Report 0 for non-leaders: a candidate's term keeps rising, which would re-render the map's labels on every
-      // election.
+      // Report 0 for non-leaders: a candidate's rising term would re-render the map's labels on every election.
       term: facts?.role === 'leader' ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),

@@ -14,10 +14,7 @@ import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.t
 
 /** How far beyond the furthest time played to search for the next event. */
 const SEARCHED: Micros = 60_000_000;
-/**
- * To find the next event to step to, the search simulates ahead in chunks of this length and looks for an event after
- * each chunk.
- */
+/** When looking for the next event to step to, the search simulates ahead in chunks of this length. */
 const LOOK_EVERY: Micros = 250_000;
 /** How many ms of real time the worker spends simulating a branch for comparison before it yields to other work. */
 const HALT_MS = 4;
@@ -43,10 +40,7 @@ export class QueryRunner {
   private readonly report: Report;
   /** At most one job per kind: a newer query replaces the previous one. */
   private readonly jobs = new Map<RunQuery['kind'], Job>();
-  /**
-   * The timeline branch that was last compared with the current run. Its simulation is kept, because the next query is
-   * likely to ask about the same branch at another time.
-   */
+  /** The branch last compared with this run. Its simulation is kept, as the next query probably concerns it too. */
   private other: { readonly branch: number; readonly host: RunHost } | null = null;
   /** Cached event times for the timeline's histogram, which is requested repeatedly during playback. */
   private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
@@ -72,7 +66,7 @@ export class QueryRunner {
         // Drop the job if an intervention has changed the run; the page will ask again.
         more = job.run === run && this.goOn(job.work, budgetMs / this.jobs.size);
       } catch (error) {
-        // An error in the compared run must not stop the displayed run.
+        // An error in the run being compared must not stop the run on screen.
         this.other = null;
         this.report({ kind: 'failed', of: kind, detail: String(error) });
       }
@@ -81,7 +75,7 @@ export class QueryRunner {
     return this.jobs.size > 0;
   }
 
-  /** Runs a job for about `budgetMs`. Returns false if it finished. */
+  /** Runs a job for about `budgetMs`. Returns false if the job has finished, and true if it has more to do. */
   private goOn(work: Work, budgetMs: number): boolean {
     const until = this.ports.wallMs() + budgetMs;
     do {
@@ -103,8 +97,7 @@ export class QueryRunner {
 
   private mark({ kind, edges }: Of<'marks'>): void {
     const { ahead, checkpoint } = this.host;
-    // Discard the events collected for the timeline if the run has changed, or if the simulation has gone back to an
-    // earlier time.
+    // Discard the timeline's collected events if the run has changed or the simulation has gone back in time.
     if (this.marked?.run !== checkpoint.run || ahead.now < this.marked.until) {
       this.marked = { run: checkpoint.run, steps: new StepKeeper(), until: 0 };
     }
@@ -175,17 +168,17 @@ export class QueryRunner {
     }
   }
 
-  /** Reports the event found at time `at`, with its log lines. The simulation `there` must have reached `at`. */
+  /**
+   * Answers a request to step to an event: reports the event at time `at` with its log lines. The simulation `there`
+   * must have reached `at`.
+   */
   private arrive(query: Of<'step'>, at: Micros, there: Simulation): void {
     const { kind, question, by, direction } = query;
     const lines = there.chronicle.filter(({ last }) => last === at);
     this.report({ kind, question, by, direction, at, lines, end: null });
   }
 
-  /**
-   * Reports that the search for the next or previous event found none. `end` is the time at which presenter view should
-   * stop instead, or null.
-   */
+  /** Reports that there is no next or previous event. `end` is where presenter view should stop instead, or null. */
   private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
     this.report({ kind, question, by, direction, at: null, lines: [], end });
   }
@@ -193,8 +186,7 @@ export class QueryRunner {
   private *differ({ kind, branch, run, time }: Of<'differ'>): Work {
     if (this.other?.branch !== branch) {
       const checkpoint = checkpointOf(run, time);
-      // Simulate the compared branch with the full engine. It may use features that the smaller Raft-only engine lacks,
-      // even if the displayed run does not.
+      // Use the full engine: the compared branch may need more than the Raft-only one, even if this run does not.
       this.other = { branch, host: new RunHost(checkpoint, { ...this.ports, createSimulation }) };
     }
     const { host } = this.other;

@@ -1,7 +1,4 @@
-/**
- * Finds the replicas that must refuse requests, either for lack of a quorum on their partition side or because of a
- * policy.
- */
+/** Finds the replicas that must refuse requests, because they cannot reach a quorum or because of a policy. */
 import type { Scenario, Simulation } from '../../engine/index.ts';
 import { ruleOf } from '../../engine/internal.ts';
 import { hasVoterMajority, enabledBugs, withLocalReads } from '../shared/groups.ts';

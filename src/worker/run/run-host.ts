@@ -44,26 +44,15 @@ export interface HostPorts {
   readonly wallMs: () => number;
 }
 
-/**
- * The worker simulates ahead of the playhead in steps of this size. A step is shorter than any network hop, so every
- * message is seen in flight at least once.
- */
+/** The worker simulates ahead in steps of this size, shorter than any network hop, so each message is seen in flight. */
 export const STRIDE: Micros = 5_000;
-/**
- * The worker simulates this far ahead of the playhead at full priority, so that frames are ready if playback speeds up.
- */
+/** How far ahead of the playhead the worker simulates at full priority, to have frames ready if playback speeds up. */
 const SOON: Micros = 1_000_000;
-/**
- * Fraction of the worker's time budget spent on simulating far ahead of the playhead (beyond `SOON`). It is small
- * because rendering and side-by-side runs need the CPU more.
- */
+/** Share of the worker's time for simulating beyond `SOON`. It is small, as rendering and compared runs need the CPU. */
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
-/**
- * Each time the history grows by this many operations, the displayed simulation is cloned afresh from a keyframe (a
- * saved snapshot), so that the two share the history's memory.
- */
+/** After this many new operations, the displayed simulation is recloned from a snapshot to share the history's memory. */
 const WORTH_SHARING = 5000;
 
 export class RunHost {
@@ -76,10 +65,7 @@ export class RunHost {
   private begunAt: Micros;
   private playhead: Micros;
   private shown: Simulation;
-  /**
-   * The number of operation records that the displayed simulation (`shown`) shares in memory with the saved snapshot
-   * (keyframe) from which it was last cloned.
-   */
+  /** The number of operation records that `shown` shares in memory with the snapshot that it was last cloned from. */
   private shared = 0;
   private scout: Simulation;
   private keyframes: Keyframes;
@@ -148,8 +134,7 @@ export class RunHost {
   /** Simulates ahead for about `budgetMs` at most. Returns false if the rest can wait for the next frame. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Simulating up to `soon` is urgent. It is never less than `frontier`, the furthest time played so far, even if the
-    // user has moved the playhead back.
+    // Simulating up to `soon` is urgent. It includes all the time played so far (`frontier`), even after a seek back.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -209,7 +194,7 @@ export class RunHost {
     this.inside.forget();
   }
 
-  /** Applies interventions just after `time` as one undo step, forking if later times were already shown. */
+  /** Applies interventions just after `time` as one undo step. Starts a new branch if later times were already shown. */
   intervene(time: Micros, ...requested: readonly UntimedIntervention[]): InterventionResult {
     const now = Math.floor(time);
     const at = now + 1;
@@ -241,10 +226,7 @@ export class RunHost {
     return this.intervene(time, ...repairInterventions(this.shown));
   }
 
-  /**
-   * Undoes the last intervention and keeps the playback position at `time`. If that intervention had started a new
-   * branch of the run, returns to the previous branch.
-   */
+  /** Undoes the last intervention, keeping the playhead at `time`. If it began a branch, returns to the previous one. */
   undo(time: Micros): InterventionResult {
     const group = lastUndoGroup(this.run.interventions);
     const [first] = group;
@@ -299,8 +281,7 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // Another client of the worker is taking over this run. Forget which summaries were sent to the previous client,
-    // and which key and panels it had asked for.
+    // Another client of the worker takes over this run, so forget what the previous one was sent and had asked for.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -315,10 +296,7 @@ export class RunHost {
     );
   }
 
-  /**
-   * A run may start on a smaller engine that has only Raft. If `interventions` need the full engine, this simulates the
-   * run again on that one, which gives identical results.
-   */
+  /** If `interventions` need more than the initial Raft-only engine, reruns on the full one, with identical results. */
   private useEngineFor(interventions: readonly UntimedIntervention[]): void {
     if (this.shown.whole || !interventions.some(interventionNeedsFullEngine)) return;
     const { now } = this.shown;
@@ -329,10 +307,7 @@ export class RunHost {
     this.restartHorizon();
   }
 
-  /**
-   * Replaces the run's interventions with `interventions`. The two lists agree up to the time `same`, so only what was
-   * simulated after that time is discarded.
-   */
+  /** Replaces the run's interventions. Old and new agree up to the time `same`, so only later results are discarded. */
   private replayed(
     interventions: Run['interventions'],
     same: Micros,
@@ -356,8 +331,7 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // The look-ahead simulation (`scout`) has just reached the playhead, so display a clone of it. That is cheaper than
-    // simulating up to the playhead a second time.
+    // The look-ahead simulation (`scout`) is at the playhead, so show a clone of it instead of simulating that again.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();

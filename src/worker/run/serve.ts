@@ -31,7 +31,9 @@ const FRAME_MS = 8;
 /** Interval between metrics updates during a long seek. Shorter seeks send none, or the charts would flicker. */
 const PROGRESS_MS = 125;
 
-/** A run's host, and what was last sent of it to the page, so that only deltas are sent. */
+/**
+ * The object that simulates a run (`host`), and what the page was last sent of that run, so that only deltas are sent.
+ */
 interface HostedRun {
   readonly host: RunHost;
   isResting: boolean;
@@ -39,10 +41,7 @@ interface HostedRun {
   readonly feed: FeedSender;
   /** Answers the timeline's queries. Created when the first query arrives. */
   scholar?: QueryRunner;
-  /**
-   * The wall-clock time of the last progress report during a long seek, or of the seek's start if there has been no
-   * report yet. Undefined when no seek is in progress.
-   */
+  /** Wall-clock time of the current seek's last progress report, or else of its start. Undefined if not seeking. */
   progressMs?: number | undefined;
 }
 

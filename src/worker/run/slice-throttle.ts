@@ -1,7 +1,4 @@
-/**
- * Limits the worker to at most five run summaries a second. A summary is sent when its content has changed, and
- * otherwise once a second, to keep the trace hash up to date.
- */
+/** Sends a run summary on a change, at most five times a second, or else once a second to refresh the trace hash. */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
@@ -10,10 +7,7 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/**
- * Summaries of a run are sent less often as its history grows: the interval in ms is the number of operations divided
- * by this value, within fixed bounds.
- */
+/** The interval between run summaries, in ms, is the number of operations divided by this, within fixed bounds. */
 const OPERATIONS_PER_MS = 60;
 
 /**

@@ -78,10 +78,7 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   return signs.some((shown) => shown !== null) ? signs : null;
 }
 
-/**
- * Predicts what a read at each replica would return now. The data's age is rounded down to whole seconds, so that the
- * result does not change with every heartbeat.
- */
+/** Predicts a read's result at each replica. Ages are floored to seconds, so they do not change at every heartbeat. */
 function looksOf(
   simulation: Simulation,
   { service, key, isBoard, settings }: Focus,
@@ -164,15 +161,11 @@ const VOLATILE_FIELDS = [
   'outOfDateBy',
 ];
 
-/**
- * Serialises a run summary so that changes can be detected: two summaries that give the same string look the same on
- * screen.
- */
+/** Serialises a run summary to detect changes: two summaries with the same string look the same on screen. */
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // The lengths of these lists are enough to detect a change. When an operation finishes, no length changes, but the
-  // metrics in `rest.meters` do.
+  // List lengths suffice to detect a change. A finishing operation changes no length, but does change `rest.meters`.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

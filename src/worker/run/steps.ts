@@ -44,8 +44,7 @@ export class StepReader {
     const decision = [...answers, ...led];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
-    // With background traffic, presenter view stops only at user operations; otherwise there would be far too many
-    // stops.
+    // With background traffic, presenter view stops only at user operations, to avoid far too many stops.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
     const narrated = [
       ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),
@@ -102,7 +101,10 @@ function before(time: Micros, moments: readonly Micros[]): number {
   return low;
 }
 
-/** Counts each kind of event between consecutive `edges`, up to `until`. All times must be ascending. */
+/**
+ * Counts the events of each kind in each interval between consecutive `edges`, up to `until`. All times must be
+ * ascending.
+ */
 export function stepCounts(
   steps: Steps,
   edges: readonly Micros[],

@@ -1,15 +1,9 @@
-/**
- * Works out which versions descend from which, using the version that each update read (`seen`). This is used only to
- * mark values as stale in the UI.
- */
+/** Derives version ancestry from the version that each update read (`seen`), only to mark stale values in the UI. */
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
 import { INITIAL } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 
-/**
- * Remembers how far a history has been scanned, so that the next scan can resume there. All operations before index
- * `from` have finished and been processed.
- */
+/** Where the next scan of a history resumes. All operations before index `from` have finished and been processed. */
 interface Known {
   from: number;
   /** For each key, the last acknowledged write among the processed operations. */
@@ -54,10 +48,7 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   return [...living];
 }
 
-/**
- * Returns the versions in `living` that `version` does not descend from, i.e. the writes that it has missed. During a
- * partition, each side can miss writes of the other.
- */
+/** Returns the writes that `version` has missed: the versions in `living` that it does not descend from. */
 export const missedBy = (
   simulation: Simulation,
   version: VersionId,
@@ -78,8 +69,7 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     // Stop once the chain is older than `ancestor`, to avoid walking a long run back to its start.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
     if (made.op.f === 'write') return followed(made, wanted);
-    // An update that got no reply does not tell which version it was applied to. Assume that it is a descendant of
-    // `ancestor` if that write finished before the update began.
+    // An unanswered update's base version is unknown. Assume descent if `ancestor` finished before the update began.
     if (!made.seen) return followed(made, wanted);
     at = made.seen.id;
   }

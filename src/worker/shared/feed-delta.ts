@@ -23,10 +23,7 @@ export class FeedSender {
   }
 }
 
-/**
- * Rebuilds the event log on the main thread from the deltas that the worker sends. A new receiver is created for each
- * run, and each time the user opens the log.
- */
+/** Rebuilds the event log on the main thread from the worker's deltas. Recreated per run and whenever the log opens. */
 export class FeedReceiver {
   private lines = new Map<number, LogEvent>();
 

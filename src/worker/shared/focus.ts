@@ -16,10 +16,7 @@ export interface Focus {
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly kept: StoredValueKind;
-  /**
-   * True if the key is shown as a public display board. The UI then displays the result of reading the key, instead of
-   * the value stored at a replica.
-   */
+  /** True if the key is shown as a public display board, with the result of a read rather than the stored value. */
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
@@ -27,10 +24,7 @@ export interface Focus {
   readonly isFlow: boolean;
   /** True if the service runs multi-step transactions (`isFlow`) whose requests name a payee. */
   readonly isTransfer: boolean;
-  /**
-   * True if clients never call this service directly. They send requests to other services (card terminals, for
-   * example), whose multi-step transactions then call this one.
-   */
+  /** True if only other services (such as card terminals) call this one, in their multi-step transactions. */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly addsUp: boolean;
@@ -41,10 +35,7 @@ export interface Focus {
    * balances agree with what clients were told.
    */
   readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
-  /**
-   * True if other services, such as card terminals, approve payments on their own, which the service on screen
-   * reconciles later.
-   */
+  /** True if other services (e.g. card terminals) approve payments alone, and the service shown reconciles them later. */
   readonly hasFrontServices: boolean;
 }
 
@@ -63,10 +54,7 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-/**
- * Maps a data type to the kind of value that the UI shows for it when the key declares no unit. Types that are not
- * listed are shown as rupees.
- */
+/** The kind of value that the UI shows for each data type if the key declares no unit. Unlisted types show rupees. */
 const BARE: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
@@ -140,10 +128,7 @@ export function focusOf({ services, clients, shown }: Scenario): Focus {
   return focusFor(services, service, key);
 }
 
-/**
- * Returns the scenario with `shown` as the service and key to display, or unchanged if it has no such service and
- * key.
- */
+/** Returns the scenario with `shown` as the service and key to display, or unchanged if they do not exist in it. */
 export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): Scenario =>
   shown && scenario.services[shown.service]?.initial[shown.key] !== undefined
     ? { ...scenario, shown }
@@ -152,10 +137,7 @@ export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): 
 const areAllWallets = ({ services }: Scenario): boolean =>
   Object.values(services).every(({ keys }) => keys === undefined);
 
-/**
- * Returns the (service, key) pairs that the user can choose to display. Each service offers one key for each kind of
- * value that it stores, such as rupees or likes.
- */
+/** The (service, key) pairs that the user can view: one key per service for each kind of value, such as rupees. */
 export const focusOptions = (scenario: Scenario): readonly Focus[] =>
   areAllWallets(scenario) || focusOf(scenario).isTransfer
     ? [focusOf(scenario)]
@@ -174,10 +156,7 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
     return [...seen.values()];
   });
 
-/**
- * True if a request sent to the service `asked` ends up at the service being viewed. It may go there directly, or
- * through a front-end service such as a card terminal.
- */
+/** True if a request to `asked` reaches the viewed service, directly or through a front end such as a card terminal. */
 const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
@@ -195,10 +174,7 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
   });
 }
 
-/**
- * The key that a user-controlled client acts on. It is the client's own key if that holds the same kind of value as the
- * key being displayed, and otherwise the displayed key.
- */
+/** The key that a user's client acts on: its own if it has the displayed kind of value, else the displayed key. */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
   if (client.key === undefined || client.workload) return null;

@@ -87,9 +87,12 @@ export interface FlightFrame {
   readonly fibre: number;
   /** Index of the client whose access link the message is on, otherwise -1. */
   readonly client: number;
-  /** Position in per mille from the link's end a (on an access link, from the client). */
+  /** Position in thousandths of the link's length, from its end `a` (on a client's access link, from the client). */
   readonly where: number;
-  /** 1 towards the link's end b (on an access link, towards the site), -1 the other way. */
+  /**
+   * The message's direction: 1 towards the link's end `b` (on a client's access link, towards the site), -1 the other
+   * way.
+   */
   readonly heading: 1 | -1;
   readonly died: boolean;
   /** Simulated time at which the message was dropped, or 0 if it was not. */

@@ -84,7 +84,7 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
   const needOf = (level: ConsistencyLevelName | number): QuorumNeed => {
     if ((!isLocal(level) && level !== 'EACH_QUORUM') || regions.length === 1)
       return { need: levelSize(level, replicas), of: replicas, where: 'anywhere' };
-    // If regions differ in size, use the largest: its quorum suffices in all of them.
+    // If regions have different numbers of replicas, use the largest, whose quorum size is enough for all of them.
     const of = Math.max(...regions);
     const where = isLocal(level) ? 'own-region' : 'every-region';
     return { need: levelSize(level, of), of, where };
@@ -111,10 +111,7 @@ export function hasVoterMajority(deciders: Group['deciders'], hosts: readonly st
   return have * 2 > of;
 }
 
-/**
- * Summarizes what one partition side can do, given each of its hosts' abilities. `isAlone` is true if no other side can
- * accept payments.
- */
+/** Summarizes what a partition side can do from its hosts' abilities. `isAlone`: no other side can accept payments. */
 function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['statement'] {
   const [reads, pays] = [powers.map(({ read }) => read), powers.map(canPay)];
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
@@ -123,24 +120,18 @@ function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Gro
   return reads.includes(false) ? 'none' : 'only-checks';
 }
 
-/** A payment reads before it writes, so it needs both quorums. */
+/** True if a payment can succeed. It reads before it writes, so it needs both a read and a write quorum. */
 const canPay = ({ read, write }: ReadWriteAbility): boolean => read && write;
 
 interface Known {
   /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /**
-   * Returns, for each of these hosts, whether it can serve reads and writes. Returns null if the protocol instead needs
-   * a majority of the voters, as Raft does.
-   */
+  /** Whether each of these hosts can serve reads and writes. Null if the protocol needs a majority of voters (Raft). */
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/**
- * Whether each running host can read and write under Raft with local reads, which need no majority. Null if reads are
- * not local.
- */
+/** Whether each running host can read and write if Raft serves reads locally (without a majority); otherwise null. */
 export function withLocalReads(
   simulation: Simulation,
   { service, key, settings }: Focus,
@@ -155,10 +146,7 @@ export function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/**
- * Returns whether each of `hosts` can serve reads and writes, taking into account that a replica refuses reads once its
- * data may be older than the staleness bound.
- */
+/** Returns whether each of `hosts` can serve reads and writes, given that reads past the staleness bound are refused. */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -235,8 +223,7 @@ export function groupsOf(
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // `silent` hides the statement of which requests each side can serve. It is hidden if there is no partition, or if an
-  // injected bug or a second shard could make the statement false.
+  // Do not say what each side can serve if there is no partition, or if an injected bug or shards may make it false.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

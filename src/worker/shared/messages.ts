@@ -24,7 +24,7 @@ export const AHEAD: Micros = 5_000_000;
 export interface RunCheckpoint {
   readonly run: Run;
   readonly playhead: Micros;
-  /** The latest time shown so far. */
+  /** The latest simulated time shown to the user so far. */
   readonly frontier: Micros;
   readonly branches: readonly Branch[];
   /** Interventions removed by undo, newest last, grouped so that each group is redone together. */
@@ -70,10 +70,7 @@ type RunRequest =
       readonly question: number;
       readonly time: Micros;
     }
-  /**
-   * Replaces this run's interventions with those of another run. They are not validated, because some of them may have
-   * no effect in this run's mode.
-   */
+  /** Replaces this run's interventions with another run's, unvalidated because some may have no effect in this mode. */
   | {
       readonly type: 'adopt';
       readonly question: number;
@@ -111,7 +108,7 @@ export type RunQuery =
    * `{casesOf: reading}`, it asks for the items that the metric counted instead.
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
-  /** Compares the current run at `time` with a branch, given by its id and run. */
+  /** Compares the current run with a branch at `time`. `branch` is the branch's id and `run` is its run. */
   | { readonly kind: 'differ'; readonly branch: number; readonly run: Run; readonly time: Micros };
 
 export interface TimelineCounts {
@@ -160,10 +157,7 @@ export interface Outlook {
   readonly userMessageInFlight: boolean;
   /** The next time at which automatic playback should slow down for an event, or null if none is known. */
   readonly nextMoment: Micros | null;
-  /**
-   * The next time at which playback should slow down for an event of one of the user's own operations, or null if none
-   * is known.
-   */
+  /** When playback should next slow down for an event of one of the user's own operations. Null if none is known. */
   readonly nextUserMoment: Micros | null;
 }
 
@@ -201,7 +195,7 @@ type RunReply =
   | { readonly type: 'loaded'; readonly scenario: Scenario }
   | (Omit<FrameAnswer, 'slice' | 'feed'> & {
       readonly type: 'frame';
-      /** The run summary's delta, or null if nothing changed. */
+      /** The changes to the run summary, or null if nothing changed. */
       readonly slice: SliceDelta | null;
       readonly feed: FeedDelta | null;
       readonly cost: Cost;
@@ -237,10 +231,7 @@ export interface ComparedRunState {
   readonly lost: number;
   /** True if the replicas still disagree after a partition. More writes may be lost when they converge. */
   readonly apart: boolean;
-  /**
-   * Each replica's value in rupees for the displayed key, by replica index. Null if the key is absent or the
-   * replica is down.
-   */
+  /** The displayed key's value in rupees, by replica index. Null if the key is absent or the replica is down. */
   readonly values: readonly (number | null)[];
 }
 
@@ -259,8 +250,5 @@ export interface Differences {
  */
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
 
-/**
- * The kind of event to which a playback step jumps. `narrated` means any event that presenter view stops at: a reply, a
- * fault, a violation or an intervention.
- */
+/** What a playback step jumps to. `narrated` (presenter view) means any reply, fault, violation or intervention. */
 export type Stride = StepKind | 'narrated';

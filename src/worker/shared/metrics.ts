@@ -33,7 +33,7 @@ export interface Metrics extends Pick<Measures, 'byPlace' | 'staleReads' | 'agre
   readonly violations: number;
   readonly lostWrites: number;
   readonly writeLatency: Measures['latency']['write'];
-  /** Live replicas that lack the newest version of some key. */
+  /** The number of live replicas that lack the newest version of some key. */
   readonly replicasBehind: number;
   /** If a stock counter (a CRDT) was oversold, the amounts sold and available. Otherwise null. */
   readonly oversold: StockSales | null;
@@ -86,10 +86,7 @@ export function metricsOf(slice: RunSummary): Metrics {
   return metrics;
 }
 
-/**
- * Computes the same metrics as `metricsOf`, directly from a simulation. `scenario` says which service and key to
- * measure.
- */
+/** Like `metricsOf`, but computed directly from a simulation. `scenario` says which service and key to measure. */
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
   const measures = simulation.measures(measuredPart(scenario));
   const periods = shownPeriods(scenario, measures.periods);

@@ -5,9 +5,7 @@
 import { unboxed } from '../../engine/index.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
 
-/**
- * A piece of an operation record that cannot be packed as plain numbers: its service name, its operation or its reply.
- */
+/** A piece of an operation record that cannot be packed as numbers: its service name, operation or reply. */
 type Part = string | Operation | Reply;
 type Item = readonly [number, OperationRecord];
 
@@ -16,27 +14,18 @@ export interface Packed {
   readonly known: number;
   /** Parts that many records share, new in this batch. The receiver keeps them, and records refer to them by index. */
   readonly templates: readonly Part[];
-  /**
-   * The sub-objects of operation records that only one record uses. `numbers` refers to them by negative index: -1 for
-   * the first, -2 for the second, and so on.
-   */
+  /** Sub-objects that only one operation record uses. In `numbers`, -1 refers to the first, -2 to the second, etc. */
   readonly singles: readonly Part[];
   readonly numbers: Float64Array;
 }
 
 export const NUMBERS = 18;
 const ABSENT = NaN;
-/**
- * A template is a part of an operation record that is sent once and then shared. This limit on their number bounds
- * memory use when parts rarely repeat.
- */
+/** Maximum number of templates (record parts sent once and then shared). It bounds memory when parts rarely repeat. */
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
-/**
- * True if the values in a reply are plain numbers. Such replies are packed as a shared template plus their numbers.
- * Other replies rarely repeat, so they are sent whole.
- */
+/** True if a reply's values are plain numbers, so it can be packed with a shared template. Others rarely repeat. */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 
@@ -48,10 +37,7 @@ function templateOf(reply: Reply): Reply {
 }
 
 export class Packer {
-  /**
-   * The index of each template sent so far, keyed by its JSON. A template is a service name, operation or reply that
-   * many records share.
-   */
+  /** The index of each template sent so far (a service name, operation or reply that records share), by its JSON. */
   private readonly indices = new Map<string, number>();
 
   pack(items: readonly Item[]): Packed {

@@ -48,10 +48,7 @@ export function applyListDelta<T>(
   return now;
 }
 
-/**
- * The lists in a run summary that are sent as deltas. The worker and the page both keep their last copy, so that only
- * changed items need to be sent.
- */
+/** The lists in a run summary that are sent as deltas against the last copy, which both worker and page keep. */
 type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seconds'>;
 
 const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [] };
@@ -86,10 +83,7 @@ export class SliceSender {
   }
 }
 
-/**
- * Interns the strings in `item`. Each worker message carries its own copies, which add up to megabytes in a long
- * run.
- */
+/** Interns the strings in `item`. Each worker message has its own copies, which add up to megabytes in a long run. */
 function shareStrings(item: object, known: Map<string, string>): void {
   const fields = item as Record<string, unknown>;
   for (const name in fields) {

@@ -26,12 +26,9 @@ import type { StockSales } from './sold.ts';
 
 /** A saved alternative run, created when the user intervenes at an earlier time, undoes or changes the mode. */
 export interface Branch {
-  /** Assigned in order of creation, from 1. */
+  /** Branches are numbered from 1, in order of creation. */
   readonly id: number;
-  /**
-   * The name that the user gave the branch. If null, the UI describes the branch by how it differs from the run on
-   * screen.
-   */
+  /** The name that the user gave the branch. If null, the UI describes how it differs from the run on screen. */
   readonly name: string | null;
   readonly run: Run;
   /** The playhead when the user left this branch. `shownUntil` is the furthest time played in it. */
@@ -68,7 +65,7 @@ export interface Phone {
   readonly asOf?: Micros;
   /** The client's last operation on its key. `outcome` is null while it is in progress. */
   readonly last: OperationRecord | null;
-  /** True if the client is still waiting for a reply about another key. */
+  /** True if the client is still waiting for a reply about a key other than `key`. */
   readonly waits?: true;
   /** How long the balance has been stale, in microseconds, or null. Known to the simulator, not the client. */
   readonly outOfDateBy: Micros | null;
@@ -111,10 +108,7 @@ export interface RunSummary extends Holdings {
   readonly formal: Measures['formal'];
   /** The reads of the last ten seconds, and how many of them were fresh. */
   readonly freshness: Measures['freshness'];
-  /**
-   * Linearizability of the latest period of the run. The period begins at the start, at a mode switch, or when the
-   * replicas converged after a repair, whichever came last.
-   */
+  /** Linearizability since the latest of these: the run's start, a mode switch, or convergence after a heal. */
   readonly epoch: Measures['epoch'];
   readonly periods: readonly ShownPeriod[];
   readonly seconds: readonly SecondSummary[];
@@ -124,26 +118,24 @@ export interface RunSummary extends Holdings {
   readonly cuts: Readonly<Record<string, number>>;
   /** The time at which the current period with at least one cut link began, or null if no link is cut now. */
   readonly cutSince: Micros | null;
-  /** Each replica's non-numeric display value. Null if values are numbers, which come from the frame. */
+  /**
+   * The value that each replica displays, for data types that are not numbers. Null for numeric values, which the UI
+   * takes from the animation frame instead.
+   */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
    * For each replica: null if it would refuse a read now, and otherwise the staleness that it would report, rounded
    * down to whole seconds. Absent if the map shows only stored values.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
-  /**
-   * Each host's role and replication lag. Undefined unless the service has non-voting replicas or had a forced
-   * failover.
-   */
+  /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
   readonly replication?: Readonly<Record<string, ReplicationRole>>;
   /** Hosts that hold a replica of the key being viewed. */
   readonly keepers: readonly string[];
   readonly groups: readonly Group[];
   /** By host, the requests that its replica must refuse for lack of a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
-  /**
-   * The latest changes made by adaptive policies. Undefined unless the displayed service has a policy, enabled or not.
-   */
+  /** The latest changes by adaptive policies. Undefined unless the displayed service has a policy, enabled or not. */
   readonly policyChanges?: readonly PolicyChange[];
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
@@ -165,7 +157,10 @@ export interface RunSummary extends Holdings {
   readonly blockTree?: BlockTree;
   readonly leader: string | null;
   readonly meters: Meters;
-  /** Replies received and needed while a replica is failing to reach a quorum. Otherwise null. */
+  /**
+   * While the replica `host` is failing to reach a quorum: how many replies it has and how many it needs. Otherwise
+   * null.
+   */
   readonly gathering: {
     readonly host: string;
     readonly have: number;
@@ -174,10 +169,7 @@ export interface RunSummary extends Holdings {
   } | null;
 }
 
-/**
- * A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null while no running primary shares the
- * follower's log.
- */
+/** A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null if no live primary has the follower's log. */
 export type ReplicationRole =
   | { readonly role: 'down' }
   | { readonly role: 'primary'; readonly primaries: number }
@@ -207,10 +199,7 @@ export interface ServiceInspection {
   readonly operations: ReadonlyMap<OperationId, OperationRecord>;
 }
 
-/**
- * The map label of a host that does not show the displayed service's value, because it coordinates transactions or runs
- * a different service.
- */
+/** The map label of a host that coordinates transactions or runs a service other than the displayed one. */
 export interface ServiceSign {
   readonly service: string;
   readonly key: Key;
@@ -224,10 +213,7 @@ export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** By host, the sum of the acknowledged writes sent to it. Only for values that are sums of writes. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /**
-   * For each host, the total amount of the acknowledged writes that it has not received. A host is omitted if it lacks
-   * only writes made in the last second.
-   */
+  /** By host, the sum of the acknowledged writes that it lacks. Omitted if it lacks only writes of the last second. */
   readonly lacking?: Readonly<Record<string, number>>;
   /** By host, the keys that are below zero there. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;

@@ -20,10 +20,7 @@ import { diagramMessageDetails, toDiagramMessage } from './message-details.ts';
 import { REACH, stretchesOf } from './time.ts';
 import type { Busy } from './time.ts';
 
-/**
- * Builds the space-time diagram. `simulation` must be at or past `filter.until`, and `log` must be that
- * simulation's log.
- */
+/** Builds the space-time diagram of `simulation`, using its `log`. The simulation must have reached `filter.until`. */
 export function buildDiagram(log: RunLog, simulation: Simulation, filter: DiagramFilter): Diagram {
   const { until, span, chosen } = filter;
   const known = narrowed(logViewAt(log, simulation, until), simulation, filter.shown);
@@ -69,8 +66,7 @@ function operationsOf({ askedBy }: Known, filter: DiagramFilter): OperationRecor
 
 function busyTimes(drawn: readonly Passage[], moments: readonly Micros[], until: Micros): Busy[] {
   const ways = drawn.map(({ flight: { sentAt, dueAt }, endedAt }): Busy => {
-    // A message counts as activity on the time axis only until it is due to arrive. Any further time that it spends
-    // waiting at a paused replica counts as idle.
+    // A message counts as activity only until it is due to arrive. Time spent waiting at a paused replica is idle.
     return [sentAt, Math.min(endedAt, Math.max(sentAt, dueAt), until)];
   });
   const known = moments.filter((at) => at >= 0 && at <= until);

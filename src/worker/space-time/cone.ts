@@ -18,10 +18,7 @@ export interface CausalHop {
   readonly taken: Spot | null;
 }
 
-/**
- * The boundary of an event's causal past or causal future. It maps each process to its last event in that past, or to
- * its first event in that future.
- */
+/** Maps each process to its last event in some event's causal past, or to its first event in the causal future. */
 export type Cone = ReadonlyMap<Endpoint, Spot>;
 
 export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
@@ -29,8 +26,7 @@ export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): 
   const arrived = hops
     .filter(({ taken }) => taken !== null && taken.place <= spot.place)
     .toSorted((a, b) => b.taken!.place - a.taken!.place);
-  // Process the deliveries from latest to earliest. A single pass then follows every chain of messages backwards from
-  // the selected event.
+  // Go from the latest delivery to the earliest, so that one pass follows every chain of messages backwards.
   for (const hop of arrived) {
     if (!inPast(cone, hop)) continue;
     const known = cone.get(hop.from);
@@ -49,13 +45,10 @@ export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot)
   return cone;
 }
 
-/**
- * `cone` is the causal past of some event. True if this message's delivery lies in it, so that the message could have
- * influenced that event.
- */
+/** True if the message's delivery lies in `cone`, an event's causal past, so it could have influenced that event. */
 export const inPast = (cone: Cone, { to, taken }: CausalHop): boolean =>
   taken !== null && taken.place <= (cone.get(to)?.place ?? -1);
 
-/** True if the message was sent within the causal future `cone`. */
+/** `cone` is the causal future of some event. True if this message was sent within it. */
 export const inFuture = (cone: Cone, { from, sent }: CausalHop): boolean =>
   sent.place >= (cone.get(from)?.place ?? Infinity);

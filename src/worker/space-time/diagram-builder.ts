@@ -50,10 +50,7 @@ export class DiagramBuilder {
     }
   }
 
-  /**
-   * Advances the simulation towards `until`, the end time of the diagram, for about `budgetMs` of real time. Returns
-   * the simulated time reached.
-   */
+  /** Simulates towards the diagram's end (`until`) for about `budgetMs` of real time. Returns the time reached. */
   approach({ until, span }: DiagramFilter, budgetMs: number): Micros {
     const { wallMs } = this.ports;
     if (!this.holds(until, span)) this.goFrom(Math.max(0, until - REACH));

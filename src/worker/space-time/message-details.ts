@@ -104,10 +104,7 @@ function chainTo(known: Known, passage: Passage): Passage[] {
   return chain.toReversed();
 }
 
-/**
- * Returns the ids of the operations and versions that a message's payload mentions, apart from the client operation for
- * which the message was sent.
- */
+/** The ids of the operations and versions that a payload mentions, except the client operation that it serves. */
 function namedIn(payload: Payload): readonly OperationId[] {
   if ('version' in payload) return [payload.version.value.id];
   if ('proposal' in payload) return [payload.proposal.version?.value.id ?? 0];

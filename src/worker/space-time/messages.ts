@@ -110,17 +110,13 @@ export interface DiagramMessageDetails {
   readonly kind: 'message';
   readonly message: DiagramMessage;
   readonly payload: Payload;
-  /**
-   * The event that started the chain of messages leading to this one. Null if that event was a timer that cannot be
-   * identified.
-   */
+  /** The event that started the chain of messages leading to this one. Null if it was an unidentifiable timer. */
   readonly beginning: ChainOrigin | null;
   /** The messages that caused this one, oldest first. `earlier` counts older causes that are left out. */
   readonly chain: readonly DiagramMessage[];
   readonly earlier: number;
   /** The messages sent in response to this one's delivery. */
   readonly led: readonly DiagramMessage[];
-  /** The operations that these messages refer to. */
   readonly operations: readonly OperationRecord[];
 }
 
@@ -133,9 +129,9 @@ export type MarkDetails =
 export interface LeftOut {
   /** The number of messages left out because they are to or from a client that has no row in the space-time diagram. */
   readonly people: number;
-  /** Messages of a class that is filtered out. */
+  /** The number of messages that are not drawn because their message class is filtered out. */
   readonly kinds: number;
-  /** Messages hidden as repeats. */
+  /** The number of messages hidden because they repeat an earlier one. */
   readonly folded: number;
   /** Messages beyond the cap on how many are drawn. */
   readonly many: number;

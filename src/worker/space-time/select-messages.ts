@@ -13,10 +13,7 @@ export const AGAIN_WITHIN: Micros = 3_000_000;
 export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
-/**
- * Whether a message is drawn in the diagram and, if not, why. `not-asked` means that the user's filter excludes it, so
- * it is not counted among the omitted messages.
- */
+/** Whether a message is drawn and, if not, why. A `not-asked` one was filtered out, and does not count as omitted. */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
@@ -42,10 +39,7 @@ export function selectMessages({ passages }: Known, filter: DiagramFilter): Mess
   return { drawn, answers };
 }
 
-/**
- * Selects the messages to draw: the latest `MOST_DRAWN` of those that ended at or after `from`. Also counts the omitted
- * messages, by reason.
- */
+/** Selects the latest `MOST_DRAWN` messages that ended at or after `from`, and counts the omitted ones by reason. */
 export function selectionSince(
   { passages }: Known,
   { drawn, answers }: MessageSelection,
@@ -65,10 +59,7 @@ export function selectionSince(
 export const isOwn = ({ people }: DiagramFilter, operation: OperationId): boolean =>
   operation !== 0 && people.includes(clientOf(operation));
 
-/**
- * Detects messages that merely repeat an earlier one. For each sender, receiver and kind of message, it remembers the
- * last one to compare with.
- */
+/** Detects messages that merely repeat the last one with the same sender, receiver and kind. */
 class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 

@@ -7,10 +7,7 @@ export const REACH: Micros = 60_000_000;
 export interface DiagramStretch {
   readonly from: Micros;
   readonly to: Micros;
-  /**
-   * How much of the time axis this interval takes up, in microseconds. It equals the interval's duration, unless the
-   * interval is idle and is drawn compressed.
-   */
+  /** This interval's width on the time axis, in µs: its duration, unless it is idle and drawn compressed. */
   readonly width: Micros;
 }
 
@@ -35,8 +32,7 @@ export function stretchesOf(
   /** Prepends an interval to the result, trimming its start if the diagram has too little room. */
   const add = (from: Micros, to: Micros, width: Micros): void => {
     if (to <= from || room <= 0) return;
-    // Multiply before dividing. Computing `room / width` first would be inexact, and the rounding could then lose a
-    // whole microsecond.
+    // Multiply before dividing: `room / width` is inexact, and rounding could then lose a whole microsecond.
     const begin = room < width ? to - Math.floor(((to - from) * room) / width) : from;
     stretches.push({ from: begin, to, width: Math.min(width, room) });
     room -= width;

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 const AXE = fileURLToPath(new URL('../../../node_modules/axe-core/axe.min.js', import.meta.url));
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-/** The themes differ only in colour, so the dark pass runs only the colour rules. */
+/** The axe checks for each theme. The themes differ only in colour, so the dark theme gets only the colour rules. */
 const AXE_PASSES = [
   ['light', { type: 'tag', values: TAGS }],
   ['dark', { type: 'rule', values: ['color-contrast', 'link-in-text-block'] }],
@@ -17,10 +17,7 @@ interface AxeFinding {
   readonly nodes: readonly { readonly target: readonly unknown[]; readonly html: string }[];
 }
 
-/**
- * Waits for finite animations to end: a value label holds both the old and new text while it animates, and axe
- * would read both.
- */
+/** Waits for finite animations to end, since axe would read both the old and new text of an animating value label. */
 async function settled(): Promise<void> {
   const moving = document
     .getAnimations()

@@ -121,7 +121,7 @@ export class UserDriver {
   }
 }
 
-/** Pauses before release. Otherwise the browser treats the drag as a fling and swallows the next tap. */
+/** Pauses a drag before its release. Otherwise the browser treats it as a fling and swallows the next tap. */
 async function rest(page: Page): Promise<void> {
   await page.evaluate(async (frames) => {
     for (let i = 0; i < frames; i++) await new Promise(requestAnimationFrame);

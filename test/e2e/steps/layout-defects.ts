@@ -80,12 +80,11 @@ function findDefects(): string[] {
       : { left: x, top: y, right: x + one.clientWidth, bottom: y + one.clientHeight };
   };
 
-  /** True if `cover` may legitimately cover `one`: it is a dialog, a menu or a sticky element. */
+  /** True if `cover` is allowed to overlap the element `one`, because it is a dialog, a menu or a sticky element. */
   const isAbove = (cover: Element, one: Element): boolean => {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
-    // The banner of a shared link (`.lent-sent`) is allowed to cover content if the page scrolls, because the user can
-    // then scroll that content into view.
+    // A shared link's banner may cover content if the page scrolls, since the user can then scroll it into view.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;
@@ -293,7 +292,7 @@ function findDefects(): string[] {
   };
 
   const boxOf = (control: Element): Box => {
-    // Use the first line only: the bounding box of a wrapped link would include its neighbours.
+    // For a glossary link, use only its first line, because a wrapped link's bounding box would include its neighbours.
     if (control.matches('[data-term]')) return control.getClientRects()[0]!;
     const label = control.closest('label');
     const [own, all] = [control, label ?? control].map((one) => one.getBoundingClientRect());
@@ -331,8 +330,7 @@ function findDefects(): string[] {
   };
   const checkControls = (): void => {
     const all = [...document.querySelectorAll(CONTROLS)].filter(
-      // Skip the cables on the map. A cable is clicked anywhere along its path, so its bounding box says nothing about
-      // its size as a target.
+      // Skip the map's cables: they are clicked along their paths, so their bounding boxes are not their targets.
       (one) => isShown(one.closest('label') ?? one) && !one.closest('.map-cable, [inert]'),
     );
     const dialog = document.querySelector('dialog:modal');

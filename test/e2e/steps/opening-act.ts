@@ -12,10 +12,7 @@ export interface OpeningActions {
   readonly rule: () => Promise<void>;
   readonly repair: () => Promise<void>;
   readonly end: () => Promise<void>;
-  /**
-   * Presses the Next button, but skips the press if the caption already contains the text `unless`. This field is null
-   * if the guided intro advances by itself.
-   */
+  /** Presses Next, unless the caption already contains the text `unless`. Null if the intro advances by itself. */
   readonly next: ((unless: string | null) => Promise<void>) | null;
   /** Called with a step's name after its assertions have passed. */
   readonly saw?: (beat: string) => Promise<void>;
@@ -181,8 +178,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
     await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ left: 200 }));
-    // Check the linearizability verdict before the caption. On a phone the verdict is shown only briefly, until the
-    // mode selector takes its place.
+    // Check the verdict before the caption, because on a phone the mode selector soon takes the verdict's place.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 3 }));
     const north = { side: words.inGroup.north, copies: 3, of: 5 };

@@ -95,7 +95,6 @@ export function mouse(page: Page): Pen {
 }
 
 export interface Finger extends Pen {
-  /** Puts down a second finger while the first is still down. */
   readonly second: (at: Point) => Promise<void>;
   readonly all: (at: Point[]) => Promise<void>;
 }

@@ -62,7 +62,7 @@ describe('a partitioned card terminal', () => {
           ),
       },
     ],
-  ])('gives wrong results under an injected bug: %s', (_, buggy) => {
+  ])('gives wrong results when this bug is injected: %s', (_, buggy) => {
     // The issuer receives and applies the terminal's requests, but its replies are blocked.
     const withRepliesBlocked = (kinds: Kinds) => {
       const run = started(threeCityScenario(cards(5000, 500)), 1, kinds);
@@ -111,7 +111,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
     ],
   };
 
-  test('are accepted during faults and later settled in batches while funds last', () => {
+  test('orders are accepted during faults, and are later settled in batches for as long as the funds last', () => {
     expect(paid()).toEqual(RIGHT);
   });
 
@@ -177,18 +177,18 @@ describe('validation of wallet, card and NEFT settings names the invalid field',
     ['services.wallet.keys.wallet.every', 1_000_000],
     ['services.cards-a.keys.cards:one.limit', 'share'],
     ['services.neft.keys.neft:one.limit', 5],
-  ])('for the invalid setting %s = %s', (path, value) => {
+  ])('setting %s to %s is rejected with an error that names that field', (path, value) => {
     expect(faultOf(base, path, value)).toBe(path);
   });
 
-  test('for a card terminal whose key belongs to a clearing centre, not to a bank account', () => {
+  test('a card terminal is rejected if its key belongs to a clearing centre instead of a bank account', () => {
     expect(faultOf(base, 'services.cards-a.keys.cards:one.limit', 0)).toBeNull();
     expect(faultOf(base, 'services.neft-a.keys.neft:one.kind', 'terminal')).toBe(
       'services.neft-a.initial.neft:one',
     );
   });
 
-  test('for a clearing centre with two different batch intervals', () => {
+  test('rejects a clearing centre whose keys have different batch intervals', () => {
     const centre = base.services['neft']!;
     const two = {
       ...centre,
@@ -204,10 +204,13 @@ describe('validation of wallet, card and NEFT settings names the invalid field',
     ['wallet-a', 'set'],
     ['cards-a', 'add'],
     ['neft-a', 'set'],
-  ] as const)('when the client %s requests the unsupported change %s', (client, kind) => {
-    const key = base.clients.find(({ id }) => id === client)!.key!;
-    const act = { kind: 'change', key, change: { kind, amount: 5 } } as const;
-    const timeline = [{ kind: 'invoke', at: 1000, client, act } as const];
-    expect(faultOf({ ...base, timeline }, 'name', 'small')).toBe('timeline.0.act.change.kind');
-  });
+  ] as const)(
+    'validation names the invalid field when the client %s requests the unsupported change `%s`',
+    (client, kind) => {
+      const key = base.clients.find(({ id }) => id === client)!.key!;
+      const act = { kind: 'change', key, change: { kind, amount: 5 } } as const;
+      const timeline = [{ kind: 'invoke', at: 1000, client, act } as const];
+      expect(faultOf({ ...base, timeline }, 'name', 'small')).toBe('timeline.0.act.change.kind');
+    },
+  );
 });

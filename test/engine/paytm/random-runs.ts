@@ -84,10 +84,7 @@ export const wallet = (keys: Omit<KeySettings, 'kind'>, mode: 'ap' | 'cp' = 'ap'
   },
 });
 
-/**
- * Builds the services of a bank with one account: a service replicated on three hosts that keeps the account, and in
- * each city a front-end service, such as a card terminal.
- */
+/** Builds a one-account bank: an account service on three hosts, and a front end (such as a card terminal) per city. */
 function bank(name: string, books: KeySettings, frontEnd: KeySettings, balance: number): Services {
   const key = `${name}:one`;
   const frontEnds = CITIES.map((host): [string, ServiceSettings] => [
@@ -169,8 +166,7 @@ export function startWithFaults(
     fibres: base.fibres.map((fibre) => ({ ...fibre, loss })),
     hosts: base.hosts.map((host) => (disk > 0 ? { ...host, disk: constant(ms(disk)) } : host)),
     clients: base.clients.map((client) => {
-      // Card clients wait longer between payments (`gapMin` to `gapMax` ms), because a card terminal takes 2 s to
-      // decide on one.
+      // Card clients wait longer between payments (in ms), because a card terminal takes 2 s to decide on one.
       const [gapMin, gapMax] = client.service.startsWith('cards') ? [1500, 2800] : [200, 1200];
       const times = { gapMin: ms(gapMin), gapMax: ms(gapMax), start: 0, end: CALM };
       const pays = { keys: [client.key!], readShare: 0, payMin: 20, payMax: 150 };

@@ -55,7 +55,7 @@ const addsUp = (run: Simulation): boolean => {
 const kindsIn = new Set<string>();
 
 test.each(Object.entries(SERVICE_SETUPS))(
-  'the reconciliation’s conflicts add up to the acknowledged payments that no debit covers, with the setup %s',
+  'with the setup %s, the conflicts that reconciliation finds add up to the acknowledged payments that were never debited',
   { timeout: 3_600_000 },
   (_, services) => {
     const wrong = findFailingPlan(
@@ -90,7 +90,7 @@ test('the random runs produce every kind of conflict', () => {
   ]);
 });
 
-test('a CP wallet without faults has no conflicts', () => {
+test('without faults, reconciliation finds no conflicts in a CP wallet', () => {
   const calm = { seed: 1, loss: 0, transport: 'tcp', disk: 0, troubles: [], switches: [] } as const;
   const run = startWithFaults(
     { ...calm, troubles: [], switches: [] },
@@ -139,7 +139,7 @@ test('a committed payment is not reported as lost while restarted replicas have 
   expect([4110, 10_000].map((at) => kindsAt(run, at))).toEqual([['waiting'], []]);
 });
 
-test('a wallet that starts with a negative balance is not a conflict', () => {
+test('reconciliation reports no conflict for a wallet that starts with a negative balance', () => {
   const { wallet: service } = wallet({ join: 'merge' });
   const run = started(threeCityScenario({ wallet: { ...service!, initial: { wallet: -100 } } }));
   const { pay, answers } = script(run);

@@ -51,7 +51,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     );
 
   test(
-    'never goes below zero under random faults and at most one switch to CP @prove',
+    'the balance never goes below zero under random faults and at most one switch to CP @prove',
     { timeout: LONG },
     () => {
       expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
@@ -107,7 +107,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
       }),
     ],
     ['copies that note nothing when the rule changes', () => ({ move: (content) => content })],
-  ])('goes below zero with an injected bug: %s', (_, wrong) => {
+  ])('the balance goes below zero when this bug is injected: %s', (_, wrong) => {
     expect(belowZero(buggyLedger(wrong), IS_PROOF ? 2000 : 300)).not.toBeNull();
   });
 
@@ -117,8 +117,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     pay(100, 'wallet-a', 201);
     pay(200, 'wallet-a', 200);
     pay(300, 'wallet-a', 1);
-    // By now the escrow rights have been rebalanced. Replica a again holds about a third of the remaining Rs 400, so it
-    // can pay Rs 132.
+    // After rebalancing, replica a again holds rights to about a third of the remaining Rs 400, so it can pay Rs 132.
     pay(1500, 'wallet-a', 132);
     act(1600, { kind: 'cut', fibres: A_OFF });
     pay(5000, 'wallet-a', 1);
@@ -130,14 +129,13 @@ describe('a ledger in which each replica may spend only its own share of the bal
 describe('a ledger with a spending limit for partitions', () => {
   const beyond = (kind: Kind, runs: number) =>
     findFailingPlan(
-      // Remove the mode switches from the random fault plan, because the overdraft limit does not apply once the
-      // service has switched to CP.
+      // Remove the mode switches from the random plan, since the overdraft limit does not apply in CP mode.
       (plan) => lowest({ ...plan, switches: [] }, LIMIT, kind) >= -LIMIT * (CITIES.length - 1),
       runs,
     );
 
   test(
-    'is overdrawn by at most the limit times the number of other replicas',
+    'the balance is never overdrawn by more than the limit multiplied by the number of other replicas',
     { timeout: LONG },
     () => {
       expect(beyond(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
@@ -152,9 +150,12 @@ describe('a ledger with a spending limit for partitions', () => {
         change: (seen, asked, at) => change(seen, asked, { ...at, others: [seen, seen] }),
       }),
     ],
-  ])('is overdrawn by more than the limit allows if this bug is injected: %s', (_, wrong) => {
-    expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
-  });
+  ])(
+    'the ledger is overdrawn by more than the limit allows if this bug is injected: %s',
+    (_, wrong) => {
+      expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
+    },
+  );
 
   test('refuses payments over the limit while a replica is cut off, and accepts them again once it has caught up', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
@@ -193,7 +194,7 @@ describe('a payment ledger whose replicas merge by taking the union of their ent
       return new Set(books.map(String)).size === 1 && paid.every(({ id }) => isOnce(id));
     }, runs);
 
-  test('holds every acknowledged payment exactly once on every replica', { timeout: LONG }, () => {
+  test('every replica holds each acknowledged payment exactly once', { timeout: LONG }, () => {
     expect(forgetting(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
   });
 
@@ -214,7 +215,7 @@ describe('a payment ledger whose replicas merge by taking the union of their ent
     expect(balancesOf(run, 'wallet')).toEqual([0, 0, 0]);
   });
 
-  test('loses payments with an injected bug that keeps the longer ledger instead of merging', () => {
+  test('with an injected bug that keeps the longer ledger instead of merging, payments are lost', () => {
     const size = (content: Content): number => ledgerOf(content).entries.length;
     const longer = buggyLedger(() => ({ join: (a, b) => (size(a) < size(b) ? b : a) }));
     expect(forgetting(longer, 100)).not.toBeNull();

@@ -10,10 +10,7 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
-/**
- * The mode under which this test registers its toy protocol, `home`. It replaces AP, because a scenario can name only
- * the existing modes.
- */
+/** The mode that runs this test's toy protocol, `home`. It replaces AP, because scenarios cannot name new modes. */
 const HOME: Mode = 'ap';
 const parts: FullEngineParts = {
   ...fullEngineParts,
@@ -37,7 +34,7 @@ test('a custom protocol serves payments from any client and is checked like a bu
   expect(simulation.clone().traceHash()).toBe(simulation.traceHash());
 });
 
-test('a custom protocol’s single replica is unavailable across a partition', () => {
+test('if a custom protocol has only one replica, clients on the other side of a partition get no answer', () => {
   const cut: Intervention = { kind: 'cut', at: ms(1000), fibres: ISLAND };
   const run = runOf({ interventions: [cut, check(ms(2000), 'asha'), check(ms(2000), 'ravi')] });
   const simulation = composed(run);
@@ -67,7 +64,7 @@ test.each(['cp', 'tunable'] as const)(
   },
 );
 
-test('balances served by a custom protocol appear in the UI’s client state', () => {
+test('balances that a custom protocol serves appear in the UI’s client state', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const host = new RunHost(checkpointAt(run), { wallMs: () => 0, createSimulation: composed });
   const { slice } = host.frame(ms(2000), Infinity);

@@ -1,4 +1,7 @@
-/** A minimal test protocol, in which replica 0 stores everything. Shows that a ProtocolRecord suffices. */
+/**
+ * A minimal test protocol in which replica 0 stores everything. It shows that a new protocol needs only a
+ * `ProtocolRecord`.
+ */
 import * as v from 'valibot';
 import type {
   HeldVersion,

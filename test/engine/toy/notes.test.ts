@@ -59,7 +59,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
     expect(simulation.hands.at(-1)).toMatchObject({ outcome: 'ok', seen: { is: [500] } });
   });
 
-  test('is displayed in the UI for both replicas and clients', () => {
+  test('the UI shows the custom type’s value for both replicas and clients', () => {
     let now = 0;
     const wallMs = (): number => (now += 1000);
     const host = new RunHost(checkpointAt(run), { wallMs, createSimulation: composed });

@@ -1,7 +1,4 @@
-/**
- * A minimal data type for tests: a purse of banknotes that gives no change. It shows that adding a data type takes only
- * one `Kind` object.
- */
+/** A toy data type, a purse of banknotes that gives no change. It shows that a new type needs only one `Kind` object. */
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
 import type { Content } from '../../../src/engine/model.ts';
 

@@ -167,10 +167,7 @@ export class Cluster {
     return dropped;
   }
 
-  /**
-   * Advances time by `duration`, firing the timers that fall due. A message arrives instantly if `joined` says that its
-   * sender and receiver are connected, and is dropped otherwise.
-   */
+  /** Advances time by `duration`, firing due timers. Messages arrive at once if `joined` allows, and are lost if not. */
   run(duration: Micros, joined: Joined = everyone): void {
     const end = this.now + duration;
     this.deliverAll(joined);
@@ -262,7 +259,7 @@ export class Cluster {
     this.flush(replica, this.disk === 'instant');
   }
 
-  /** Releases effects in order, stopping at the first record that must wait for a disk sync. */
+  /** Applies a replica's queued outputs in order, stopping at the first journal record that must wait for a disk sync. */
   private flush(replica: ReplicaId, synced: boolean): void {
     const outbox = this.outboxes[replica]!;
     for (let effect = outbox[0]; effect !== undefined; effect = outbox[0]) {

@@ -49,7 +49,7 @@ export interface Seat {
   /** While true, the disk does not sync and effects that depend on a sync are blocked. */
   diskHeld: boolean;
   readonly blocked: (() => void)[];
-  /** The latest record whose disk sync the replica has asked to be notified of. */
+  /** The latest journal record for which the replica asked to be told when it is synced to disk. */
   announced: RaftRecord | null;
   readonly timers: Map<RaftTimer, readonly [Micros, Micros]>;
 }
@@ -70,7 +70,7 @@ const STEPS_AT_MOST = 10_000;
 
 export class Cluster {
   now: Micros = 0;
-  /** Clock rate by replica; defaults to 1. */
+  /** Each replica's clock speed as a multiple of real time; defaults to 1. */
   readonly clocks: number[] = [];
   readonly protocol: Protocol<RaftTypes>;
   readonly config: RaftConfig;

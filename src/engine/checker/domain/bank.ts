@@ -21,15 +21,9 @@ interface Transfer {
   readonly amount: number;
 }
 
-/**
- * When the balances do not add up, a search looks for the half-applied transfers that explain it. This limits its
- * steps; if the limit is reached, no transfer is blamed.
- */
+/** The step limit of the search for half-applied transfers that explain a wrong total. If reached, none is blamed. */
 const TRIES = 100_000;
-/**
- * The maximum number of transfers to search for those that explain a wrong total. Among more transfers, some subset
- * would match the error by chance.
- */
+/** Maximum number of transfers searched to explain a wrong total. With more, some subset would match by chance. */
 const SUSPECTS = 500;
 
 export function judgeBank(

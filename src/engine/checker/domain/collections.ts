@@ -10,7 +10,7 @@ import type { Breach, InvariantJudgement } from './invariant.ts';
 export type SetBreach = 'lost' | 'duplicate';
 
 export interface SetJudged extends InvariantJudgement<SetBreach> {
-  /** Number of known elements that were temporarily missing from reads. */
+  /** The number of elements that had been acknowledged or read, but were temporarily missing from later reads. */
   readonly stale: number;
   /** Number of acknowledged elements that could not be checked because no read followed their add. */
   readonly neverRead: number;

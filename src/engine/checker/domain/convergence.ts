@@ -13,10 +13,7 @@ import { counterBreaches, SUMS } from './counter.ts';
 export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
   readonly kind: 'unexpected' | 'diverged';
-  /**
-   * `read` is the index of the offending read. `source` is the index of the operation that added the element in
-   * question or first returned it, or null if there is none.
-   */
+  /** Indices of the offending read, and of the operation that added or first returned the element (null if none). */
   readonly read: number;
   readonly source: number | null;
   /**
@@ -156,10 +153,7 @@ function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): 
   return { unexpected, stale };
 }
 
-/**
- * Extends `sums`, the values that a counter may hold, with each of them plus `amount`. Returns null if the set grows
- * too large or a sum is not a safe integer.
- */
+/** Extends `sums`, a counter's possible values, with each of them plus `amount`. Null if too many, or on overflow. */
 function withAddition(sums: Set<number>, amount: number): Set<number> | null {
   if (amount === 0) return sums;
   for (const sum of Array.from(sums)) {

@@ -1,7 +1,4 @@
-/**
- * A counter read must equal all adds acknowledged before it, plus any subset of the adds that are concurrent or of
- * unknown outcome.
- */
+/** A counter read must equal all adds acknowledged before it, plus any subset of concurrent or indeterminate adds. */
 import { byKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';

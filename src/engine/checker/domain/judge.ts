@@ -33,8 +33,7 @@ export function judgeDomain(
   initial: (service: string, key: Key) => number,
   scopes: Partial<Record<'doubleBooking' | 'overselling', Scope>> = {},
 ): DomainJudged {
-  // Mark the operations that an invariant does not cover as failed. Removing them would shift the indices by which
-  // violations refer to operations.
+  // Mark operations outside an invariant's scope as failed; removing them would shift the indices in violations.
   const within = (scope: Scope = () => true): readonly OperationRecord[] =>
     records.map((record) => (scope(record) ? record : { ...record, outcome: 'failed' }));
   return {
@@ -67,10 +66,7 @@ export function judgeRecordedDomain(
   return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
-/**
- * Checks a recorded history for double bookings. It converts and checks one key at a time, because converting a long
- * history all at once would strain the garbage collector.
- */
+/** Checks a history for double bookings. It converts one key at a time, so as not to strain the garbage collector. */
 function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],

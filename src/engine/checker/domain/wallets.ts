@@ -28,8 +28,7 @@ export function judgeBookings(
     const from = op.f === 'cas' ? op.expected : seen?.id;
     if (outcome !== 'ok' || (op.f !== 'update' && op.f !== 'cas') || from === undefined) continue;
     checked++;
-    // The identifier of the version includes the service and key, because the initial version has the same id for every
-    // key.
+    // The version's name includes the service and key, because every key's initial version has the same id.
     const version = `${service}/${op.key} ${from}`;
     const other = taken.get(version);
     if (other === undefined) taken.set(version, at);

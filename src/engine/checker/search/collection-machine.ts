@@ -1,7 +1,4 @@
-/**
- * Adapts a data type's sequential specification to the linearizability search, by numbering its states and actions
- * on first use.
- */
+/** Adapts a data type's sequential specification to the linearizability search by numbering its states and actions. */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Sequential } from './collections.ts';
 import { IMPOSSIBLE, Numbering } from './machine.ts';
@@ -9,10 +6,7 @@ import type { Machine, SearchTask } from './machine.ts';
 
 /** Memory overhead per stored state, in characters, on top of its JSON text. */
 const MORE_CHARACTERS = 400;
-/**
- * Storing this many characters of state is charged as one search step. The limit on steps therefore also limits memory
- * use.
- */
+/** Storing this many characters of state counts as one search step, so the step limit also limits memory use. */
 const CHARACTERS_A_STEP = 100;
 
 export class CollectionMachine<State> implements Machine {
@@ -22,10 +16,7 @@ export class CollectionMachine<State> implements Machine {
   private readonly object: Sequential<State>;
   private readonly states: State[];
   private readonly stateNumbers = new Numbering();
-  /**
-   * For each action number, one of the operations that have it. Operations share an action number if their arguments
-   * and results are equal.
-   */
+  /** One example operation for each action number. Operations with equal arguments and results share a number. */
   private readonly operations: RecordedOperation[] = [];
   private readonly wanted: unknown[] = [];
   private readonly wantNumbers = new Numbering();

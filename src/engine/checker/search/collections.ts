@@ -4,22 +4,13 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 
 export interface Sequential<State> {
   readonly initial: State;
-  /**
-   * The state after `operation`, or undefined if its result is impossible in `state`. An `info` operation may have
-   * had any result.
-   */
+  /** The state after `operation`, or undefined if its result is impossible. An `info` operation may have any result. */
   after(state: State, operation: RecordedOperation): State | undefined;
   looks(operation: RecordedOperation): boolean;
-  /**
-   * Returns values that must be written before `operation` can take effect in `state`. The search uses this only for
-   * pruning; see `Machine.wants`.
-   */
+  /** Returns values that must be written before `operation` can apply in `state`. Used only to prune the search. */
   wants?(state: State, operation: RecordedOperation): readonly unknown[];
   gives?(operation: RecordedOperation, want: unknown): boolean;
-  /**
-   * For an operation of unknown outcome: the event index after which its effect can no longer be observed. Optional;
-   * the search uses it for pruning.
-   */
+  /** For an operation of unknown outcome: the event index after which its effect cannot be seen. Used for pruning. */
   expires?(operation: RecordedOperation): number;
 }
 
@@ -146,10 +137,7 @@ export function sequentialCounter(init: unknown): Sequential<number> {
   };
 }
 
-/**
- * Sequential specification of a bank without overdrafts. The state is null while the balances are unknown; the first
- * read then sets them.
- */
+/** Sequential specification of a bank without overdrafts. The state is null until a read reveals unknown balances. */
 export function bank(init: unknown, operations: Operations): Sequential<Table | null> {
   const answers = init === null ? operations.filter((one) => isRead(one) && one.type === 'ok') : [];
   const known = answers.reduce((first, { end }) => Math.min(first, end), Infinity);

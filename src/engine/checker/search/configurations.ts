@@ -15,10 +15,7 @@ export class Configurations {
    * hash, the length of `same`, and then the arrays `same` and `spent` that were passed to `add`.
    */
   private store = new Int32Array(1024);
-  /**
-   * Counts the comparisons with stored configurations so far. They dominate the search's cost when many operations have
-   * unknown outcomes.
-   */
+  /** Counts comparisons with stored configurations, the main cost when many operations have unknown outcomes. */
   compared = 0;
   private used = 1;
   private count = 0;

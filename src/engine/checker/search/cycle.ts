@@ -60,10 +60,7 @@ export function orderingCycleOf(
   return [];
 }
 
-/**
- * Finds an ordering cycle in a history of string appends and gets. Gives up if the history has a `put`, because the
- * reasoning assumes that appended text never disappears.
- */
+/** Finds an ordering cycle among string appends and gets. Gives up on a `put`, which could erase appended text. */
 function cycleOfAppends(operations: Operations, blame: number): readonly JudgedEdge[] {
   if (operations.length > MOST || operations.some(({ f }) => f === 'put')) return [];
   const appends = operations.filter(({ f }) => f === 'append');
@@ -79,8 +76,7 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // The lengths of the appends found in the read's text do not add up to the length of that text. It is then unclear
-    // which appends the read saw, so give up.
+    // The appends found in the read's text do not add up to its length, so it is unclear which ones it saw. Give up.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
@@ -130,8 +126,7 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Several writes may have written the value that was read. Rule out each one that another of these writes had
-      // already overwritten before the read began.
+      // Of the writes of the value that was read, rule out each one that another had overwritten before the read.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

@@ -15,7 +15,10 @@ type Operations = readonly RecordedOperation[];
 /** A generator that yields sets of operations and is resumed with whether they are linearizable. */
 export type LinearizabilityQueries<Result> = Generator<Operations, Result, boolean>;
 
-/** Finds a minimal non-linearizable subset of `known`, whose last event is the first to break linearizability. */
+/**
+ * Finds a minimal non-linearizable subset of `known`. The last event in `known` must be the first that breaks
+ * linearizability.
+ */
 export function* explain(
   model: RecordedModel,
   init: unknown,
@@ -56,10 +59,7 @@ function toBlame(members: Operations): RecordedOperation {
   );
 }
 
-/**
- * Lists results that `operation` might have returned instead of its actual one. The caller checks which of them would
- * have been valid.
- */
+/** Lists other results that `operation` might have returned. The caller checks which of them would have been valid. */
 function candidateResults(
   model: RecordedModel,
   init: unknown,

@@ -6,10 +6,7 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
-/**
- * A fast linearizability check for a set that only grows. Returns null if an element was added twice or removed,
- * because such a history needs the general search.
- */
+/** A fast linearizability check for a grow-only set. Null (use the general search) on a repeated add or a removal. */
 export function growingSet(
   init: unknown,
   known: readonly RecordedOperation[],

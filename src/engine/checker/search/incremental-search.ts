@@ -1,7 +1,10 @@
 /** A search for a linearization that runs in resumable slices. */
 export interface IncrementalSearch {
   readonly steps: number;
-  /** After a failed search: lower and upper estimates of the first event that breaks linearizability. */
+  /**
+   * After a failed search, `reached` is a lower estimate and `limit` an upper estimate of the first event that breaks
+   * linearizability.
+   */
   readonly reached: number;
   readonly limit: number;
   /** Runs for about `steps`. Returns true if linearizable, false if not, null if unfinished. */
@@ -11,10 +14,7 @@ export interface IncrementalSearch {
 /** Sorting this many operations is charged to the budget as one search step. */
 const OPERATIONS_A_STEP = 100;
 
-/**
- * Gives the `IncrementalSearch` interface to a linearizability check that needs no search. Such a check takes about as
- * long as sorting the operations, so it finishes in a single call.
- */
+/** Adapts a check that needs no search to `IncrementalSearch`. It is about as fast as a sort, so one call finishes it. */
 export class DirectCheck implements IncrementalSearch {
   steps = 0;
   readonly reached = 0;

@@ -1,7 +1,4 @@
-/**
- * The offline linearizability check. It runs in slices, so callers can report progress or stop: `while
- * (!judge.run(10_000)) ...`.
- */
+/** The offline linearizability check. It runs in slices, so that callers can report progress or stop. */
 import type { RecordedHistory } from '../../history/recorded.ts';
 import type { Judgement, Witness } from '../judgement.ts';
 import type { Verdict } from '../verdict.ts';
@@ -20,10 +17,7 @@ export interface JudgeOptions {
 }
 
 const MAX_STEPS = 4_000_000;
-/**
- * Maximum search steps spent on shrinking a violation to a minimal counterexample. A counterexample that needed more
- * steps would contain hundreds of operations.
- */
+/** Maximum search steps for shrinking a counterexample. One that needed more would contain hundreds of operations. */
 const MOST_TO_EXPLAIN = 100_000;
 /**
  * The objects in a history, such as its keys, take turns being searched. Each gets this many steps in the first round,

@@ -7,17 +7,11 @@ export const IMPOSSIBLE = -1;
 
 export interface Machine {
   readonly initial: number;
-  /**
-   * The memory cost of the states created so far, expressed as a number of search steps so that it counts against the
-   * search budget.
-   */
+  /** The memory cost of the states created so far, in search steps, so that it counts against the search budget. */
   readonly effort: number;
   step(state: number, action: number): number;
   looks(action: number): boolean;
-  /**
-   * Returns values that some operation must write before `action` can take effect in `state`. The search uses them only
-   * to prune, so the list may be incomplete.
-   */
+  /** Values that must be written before `action` can apply in `state`. Used only for pruning, so it may omit some. */
   wants(state: number, action: number): readonly number[];
   gives(action: number, want: number): boolean;
 }

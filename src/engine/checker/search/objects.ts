@@ -24,10 +24,7 @@ import { hasUniqueValues, uniqueValues } from './unique.ts';
 
 export type JudgedObject = readonly RecordedOperation[];
 
-/**
- * The models for which a history's `init` field is the initial state of one object as a whole. For all other models,
- * `init` maps each key to its own initial value.
- */
+/** For these models, a history's `init` is the state of one whole object. For others, it maps each key to a value. */
 const WHOLE: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
 
 /** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
@@ -85,8 +82,7 @@ function fastCheckFor(
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });
     if (model === 'rw-register') return transaction;
-    // Drop reads that returned nil. In histories written for Jepsen's Knossos checker, nil means that the read has no
-    // result.
+    // Drop reads that returned nil, which means "no result" in histories for Jepsen's Knossos checker.
     const steps = transaction.steps.filter(({ f, value }) => f !== 'r' || value !== null);
     return { ...transaction, steps };
   });
@@ -96,10 +92,7 @@ function fastCheckFor(
   return new SerialOrder(units, true);
 }
 
-/**
- * Returns the sequential specification of a collection model, such as a queue or a set. Returns null for register
- * models.
- */
+/** Returns the sequential specification of a collection model, such as a queue or a set; null for a register model. */
 function collectionOf(
   model: RecordedModel,
   init: unknown,

@@ -10,10 +10,7 @@ export interface SerialUnit {
    */
   call: number;
   end: number;
-  /**
-   * A transaction that must be ordered before this one whatever values were read, such as the previous transaction of
-   * the same process.
-   */
+  /** A transaction that must precede this one whatever was read, such as the same process's previous transaction. */
   after: SerialUnit | null;
   /** The keys read, each with the transaction that wrote the value; `from` is null for the initial value. */
   readonly reads: { readonly key: string; readonly from: SerialUnit | null }[];

@@ -23,7 +23,7 @@ export function registerEffectOf(
 ): RegisterEffect | null {
   const { f, type, asked, answered } = operation;
   if (type === 'fail') {
-    // A failed strict CAS shows that the register did not hold the expected value.
+    // Under the `cas-strict` model, a failed compare-and-set shows that the register did not hold the expected value.
     return model === 'cas-strict' && f === 'cas' ? { missed: sawAndMade(asked).saw } : null;
   }
   switch (f) {
@@ -60,7 +60,7 @@ export interface RegisterClaim {
   readonly end: number;
 }
 
-/** A marker for a field of `RegisterClaim` (such as the value read or written) that the operation says nothing about. */
+/** Marks a field of `RegisterClaim` as unused, e.g. the written value of an operation that only reads. */
 export const NOTHING = -1;
 
 export interface Register {
@@ -74,8 +74,7 @@ export function registerOf(
   operations: readonly RecordedOperation[],
 ): Register {
   const values = new Numbering();
-  // Numbers are used as keys directly, without `JSON.stringify`. They are the common case, so this is faster, and JSON
-  // would turn infinities into null.
+  // Numbers skip `JSON.stringify`, which would slow down this common case and turn infinities into null.
   const numberOf = (value: unknown): number =>
     values.of(typeof value === 'number' ? value : JSON.stringify(value));
   const initial = numberOf(model === 'mutex' ? FREE : init);
@@ -100,10 +99,7 @@ export class RegisterMachine implements Machine {
   readonly effort = 0;
   readonly tasks: readonly SearchTask[];
   private readonly actions: Omit<RegisterClaim, 'call' | 'end'>[] = [];
-  /**
-   * Each action's precondition, as the id of the value that the register must hold. A bitwise-negated id (`~id`) means
-   * that the register must hold any other value.
-   */
+  /** Each action's precondition: the id of the value that the register must hold, or `~id` for any other value. */
   private readonly wanted: (readonly number[])[] = [];
 
   constructor({ initial, claims }: Register) {

@@ -16,10 +16,7 @@ import type { IncrementalSearch } from './incremental-search.ts';
 const HEAD = 0;
 /** How many history events to scan ahead for the next read-only operation. */
 const AHEAD = 100;
-/**
- * Comparing a state with previously visited (memoized) states also uses up the search budget. This many comparisons
- * count as one search step.
- */
+/** This many comparisons with already visited (memoized) states count as one step of the search budget. */
 const COMPARISONS_A_STEP = 30;
 
 /**

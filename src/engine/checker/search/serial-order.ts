@@ -10,10 +10,7 @@ const NOBODY = -1;
 /** Inspecting this many transactions is charged to the budget as one search step. */
 const LOOKS_A_STEP = 10;
 
-/**
- * A list of transactions in ascending order. A cursor lets it quickly find the first one that has not yet been placed
- * in the serial order being built.
- */
+/** Transactions in ascending order, with a cursor to quickly find the first one not yet in the serial order. */
 class Waiting {
   readonly members: number[] = [];
   private from = 0;
@@ -33,10 +30,7 @@ class Waiting {
 }
 
 interface Register {
-  /**
-   * The versions of this register whose writers have been placed in the serial order so far. The first is the initial
-   * version.
-   */
+  /** This register's versions whose writers are already in the serial order, starting with the initial version. */
   readonly versions: Version[];
   readonly writers: Waiting;
 }
@@ -45,7 +39,7 @@ interface Version {
   readonly register: Register;
   readonly writer: number;
   readonly readers: Waiting;
-  /** Invocation index of the version's last reader. */
+  /** The latest invocation index among the transactions that read this version. */
   lastRead: number;
 }
 
@@ -98,8 +92,7 @@ export class SerialOrder implements IncrementalSearch {
       if (this.steps >= until) return null;
       this.reached = Math.max(this.reached, this.nodes[this.next]!.end);
       let found = this.readyFrom(this.next, true);
-      // If no transaction can go next in real-time order, and the model does not require that order (`isTimed` is
-      // false), look again ignoring real time.
+      // If no transaction can go next in real-time order, look again without it, unless the model requires it.
       if (typeof found !== 'number' && !this.isTimed) found = this.readyFrom(this.next, false);
       if (typeof found === 'number') this.place(found);
       else if (!this.learn(found)) return false;

@@ -15,10 +15,7 @@ export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/**
- * Limits on the number of operations, as every pair of them is compared. `MOST` applies to registers. `MOST_SLOWLY`
- * applies to collections, which are slower to compare.
- */
+/** Maximum operation counts, since all pairs are compared: `MOST` for registers, `MOST_SLOWLY` for collections. */
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 

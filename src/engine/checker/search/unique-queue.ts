@@ -32,10 +32,7 @@ interface Queue {
   readonly open: readonly number[];
 }
 
-/**
- * A fast linearizability check for a queue in which every enqueued value is unique. Returns null if a value was
- * enqueued twice, in which case the general search is needed.
- */
+/** A fast linearizability check for a queue of unique values. Null (use the general search) if a value repeats. */
 export function uniqueQueue(
   init: unknown,
   known: readonly RecordedOperation[],
@@ -100,8 +97,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // This dequeue found the queue empty, so look for a moment during it when that was possible. Search from its start,
-    // and from the start of each dequeue of unknown outcome that began during it.
+    // This dequeue found the queue empty, so look for a moment during the call when the queue could have been empty.
+    // Search from the call's start, and from the start of each later dequeue of unknown outcome.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -109,10 +106,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/**
- * For each element, the time by which FIFO order requires it to have been dequeued: the earliest completion of a
- * dequeue of any element that was enqueued after it.
- */
+/** Each element's dequeue deadline under FIFO: the earliest completed dequeue of any element enqueued after it. */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);

@@ -46,16 +46,14 @@ function hasOrder(register: Register): boolean {
     if (first.maker && first.maker.saw !== NOTHING) continue;
     const chain = { f: Infinity, s: -Infinity };
     for (let value: Value | null = first; value; value = value.next) {
-      // Detect a stale read: this value was already known to exist (at `value.f`) before an operation that saw an older
-      // value began (at `chain.s`).
+      // A stale read: this value existed (by `value.f`) before an operation that saw an older one began (`chain.s`).
       if (value.f < chain.s) return false;
       widen(chain, value.s, value.f);
       chained++;
     }
     chains.push(chain);
   }
-  // Every value must be in a chain of updates that starts at a plain write or at the initial value. A value in no chain
-  // lies on a cycle of updates, which is not linearizable.
+  // Every value must descend from a plain write or the initial value. Any other lies on a cycle, a violation.
   return chained === values.size && areOrderable(chains);
 }
 
@@ -84,8 +82,7 @@ function currentValues({ initial, claims }: Register): Map<number, Value> | null
     const seen = values.get(saw)!;
     widen(seen, call, end);
     if (made === NOTHING) continue;
-    // If another update has already read and replaced this value, the history is not linearizable: two successful
-    // updates cannot both replace the same value.
+    // Two successful updates cannot both replace the same value, so the history is then not linearizable.
     if (seen.next) return null;
     seen.next = values.get(made)!;
   }

@@ -51,7 +51,7 @@ export class HistorySubset {
     });
   }
 
-  /** This subset without the operations in `left` and those whose results may depend on them. */
+  /** Returns this subset minus the operations in `left` and any operations whose results may depend on them. */
   without(left: readonly number[]): HistorySubset {
     const out = new Set(left);
     for (let before = -1; before !== out.size;) {
@@ -66,8 +66,8 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // True for an operation that builds on the previous value. If shrinking the history removes that value's writer, it
-    // is replaced by a plain write of its result. A failed compare-and-set is excluded, because it writes nothing.
+    // True for an operation that builds on the previous value. If shrinking removes that value's writer, the operation
+    // becomes a plain write of its result. A failed compare-and-set is excluded because it writes nothing.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

@@ -35,7 +35,7 @@ export type Counted = '' | '-process' | '-realtime';
 
 export type AnomalyName = ReadAnomaly | `${CycleName}${Counted}`;
 
-/** The strongest isolation level that can still hold given each anomaly; null if none. */
+/** For each anomaly, the strongest isolation level that can still hold despite it; null if none can. */
 export const STRONGEST_DESPITE: Readonly<Record<ReadAnomaly, Isolation | null>> = {
   'thin-air': null,
   'duplicate-elements': null,
@@ -89,10 +89,7 @@ function searchesOf(counted: Counted, orders: number, leaves?: Isolation): Cycle
   }));
 }
 
-/**
- * The searches for dependency cycles, ordered from the most severe anomaly to the least. The last search is the most
- * general and matches any cycle.
- */
+/** The searches for dependency cycles, from the most severe anomaly to the least. The last one matches any cycle. */
 export const SEARCHES: readonly CycleSearch[] = [
   ...searchesOf('', 0),
   ...searchesOf('-process', process | rwInSession, 'serializable'),

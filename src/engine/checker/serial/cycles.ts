@@ -11,10 +11,7 @@ export interface CycleShape {
   readonly apart: boolean;
 }
 
-/**
- * The search for a shorter cycle may visit `LEAST_WORK` edges, plus `WORK_A_MEMBER` edges for each node of the graph
- * component.
- */
+/** The search for a shorter cycle may visit `LEAST_WORK` edges, plus `WORK_A_MEMBER` for each node of the component. */
 const WORK_A_MEMBER = 50;
 const LEAST_WORK = 100_000;
 /** Until the first cycle has been found, the search may do this many times its normal budget of work. */
@@ -65,7 +62,7 @@ export class Cycles {
     return shortest;
   }
 
-  /** Breadth-first search for a cycle through `start` shorter than `below`; null if there is none. */
+  /** Searches breadth-first for a cycle through `start` whose length is less than `below`. Null if there is none. */
   private cycleThrough(
     start: number,
     shape: CycleShape,
@@ -73,8 +70,7 @@ export class Cycles {
   ): readonly DependencyEdge[] | null {
     const { graph, componentOf, walkOf, before, cameBy } = this;
     const walk = ++this.walks;
-    // Rank the nodes in topological order. Only nodes that precede `start` in that order can lead back to it, so the
-    // search skips the others.
+    // Only nodes that precede `start` in topological order can lead back to it, so the search skips the others.
     const rank = this.rankBy(shape.rest);
     let level = [2 * start];
     for (let length = 1; length < below && level.length > 0; length++) {

@@ -4,7 +4,10 @@
  */
 
 export const KIND = {
-  /** `to` wrote the version after `from`'s. */
+  /**
+   * Write-write dependency: transaction `to` wrote the version that directly follows the one written by transaction
+   * `from`.
+   */
   ww: 1,
   /** `to` read what `from` had written. */
   wr: 2,
@@ -14,15 +17,9 @@ export const KIND = {
   process: 8,
   /** `from` completed before `to` began. */
   realTime: 16,
-  /**
-   * A read-write anti-dependency (`rw`) for which only real time shows that one version of the key came after the
-   * other.
-   */
+  /** A read-write anti-dependency (`rw`) in which only real time shows the order of the key's two versions. */
   rwInTime: 64,
-  /**
-   * An anti-dependency (`rw`) edge: one transaction read a version that another replaced. Here the order of the two
-   * versions is known only from the order of one process's transactions.
-   */
+  /** An anti-dependency (`rw`) edge whose version order is known only from the order of one process's transactions. */
   rwInSession: 128,
   /**
    * Some dependencies pass through an auxiliary node, which is not a transaction. This marks the edge that leaves such
@@ -59,10 +56,7 @@ class IntList {
 }
 
 export class DependencyGraph {
-  /**
-   * The number of transactions, which are the graph's first nodes. Any nodes after them are helper nodes that stand for
-   * no transaction.
-   */
+  /** The number of transactions. They are the graph's first nodes; any later nodes are only helpers. */
   readonly transactions: number;
   private nodes: number;
   private readonly from = new IntList();
@@ -96,10 +90,7 @@ export class DependencyGraph {
   }
 }
 
-/**
- * Connects one transaction to a whole range of others using only O(log n) edges, by going through the nodes of a
- * segment tree. A transaction is never connected to itself.
- */
+/** Adds edges from one transaction to a range of others, never to itself. A segment tree keeps this to O(log n) edges. */
 export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly places: ReadonlyMap<number, number>;
@@ -217,8 +208,7 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start the depth-first searches from the latest transaction. The resulting topological order then follows time,
-    // which lets later cycle searches skip more nodes.
+    // Start from the latest transaction, so that the topological order follows time and cycle searches can skip more.
     for (let at = 0, found = 0; at < this.nodes; at++) {
       const root = 2 * (at < this.transactions ? this.transactions - 1 - at : at);
       if (index[root] !== 0) continue;

@@ -18,10 +18,7 @@ export interface Anomaly {
   readonly count: number;
   /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
-  /**
-   * The edges of the dependency cycle in one example of this anomaly. Empty if the anomaly is not a cycle but is
-   * evident from a read alone.
-   */
+  /** The edges of the dependency cycle in one example of this anomaly. Empty if a read alone shows the anomaly. */
   readonly edges: readonly JudgedEdge[];
 }
 

@@ -22,10 +22,7 @@ interface Element {
   readonly by: number;
   /** True if this is its transaction's last append to the list. */
   isLast: boolean;
-  /**
-   * The element's index in the longest value that any read returned for its list, or -1 if no read returned the
-   * element.
-   */
+  /** The element's index in the longest value that any read returned for its list, or -1 if it was never read. */
   place: number;
 }
 
@@ -33,10 +30,7 @@ interface List {
   readonly elements: Map<unknown, Element>;
   longest: readonly unknown[];
   reader: number;
-  /**
-   * The reads of this list, stored flat as two numbers each: the index of the reading transaction, then how many
-   * elements it saw.
-   */
+  /** This list's reads, as a flat array of pairs: the reading transaction's index, then how many elements it saw. */
   readonly reads: number[];
 }
 
@@ -196,8 +190,7 @@ export class Lists {
   depend(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
       const writers = list.longest.map((each, place) => this.writerOf(list, each, place));
-      // `written[i]` is the transaction that appended element `i` of the list. If that is unknown, it is the writer of
-      // the nearest earlier element whose writer is known.
+      // `written[i]` is the transaction that appended element `i` or, if that is unknown, the last known writer.
       const written: number[] = [];
       let last = NOBODY;
       for (const writer of writers) {

@@ -21,15 +21,9 @@ export interface ReplicaConvergence {
 
 export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /**
-   * The number of acknowledged writes that were checked against the replicas' state. If that state is not available,
-   * the number of final reads that were compared instead.
-   */
+  /** How many acknowledged writes were checked against replica state or, without that state, how many final reads. */
   readonly checked: number;
-  /**
-   * Indices of the operations that serve as evidence: those that show a violation, or the two reads that returned
-   * different values.
-   */
+  /** Indices of the operations that serve as evidence: those showing a violation, or the two reads that disagreed. */
   readonly operations: readonly number[];
 }
 

@@ -9,10 +9,7 @@ export interface OrderEdge {
    * proves that `to` overwrote `from`.
    */
   readonly reader?: number;
-  /**
-   * Set on an anti-dependency edge, where `from` read a value that `to` then overwrote. It identifies the operation
-   * that wrote that value.
-   */
+  /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
   /**
    * Set on an edge that was inferred from a path in the graph. `from` and `to` are the ends of that path. `edges` is
@@ -95,8 +92,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // None of the start nodes tried above is on a cycle; they lie on paths between cycles. Follow edges from one of them
-  // until a node on a cycle is reached.
+  // The nodes tried above lie only on paths between cycles, so follow edges from one of them to reach a cycle.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

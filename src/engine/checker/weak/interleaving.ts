@@ -12,7 +12,7 @@ import type { OrderEdge } from './cycle.ts';
 import { NOBODY } from './dependencies.ts';
 import type { SessionDependencies } from './dependencies.ts';
 
-/** A backtracking point: the number of placed operations and the writes that could go next. */
+/** A backtracking point: how many operations had been ordered so far, and the writes that could go next. */
 interface ChoicePoint {
   readonly placed: number;
   readonly choices: readonly number[];
@@ -26,15 +26,9 @@ export class Interleaving {
   private readonly waitsFor: Int32Array;
   private readonly at: Int32Array;
   private readonly placed: number[] = [];
-  /**
-   * For each pair of writer and key, the number of transactions that read that write and are not yet placed in the
-   * order. The writer of a key's initial value is -1.
-   */
+  /** For each write (writer and key), the number of its readers not yet ordered. An initial value's writer is -1. */
   private readonly readers = new Map<string, number>();
-  /**
-   * For each key, the transactions that write it and are already in the total order being built. The last one wrote the
-   * key's current value.
-   */
+  /** For each key, its writers among the transactions ordered so far. The last one wrote the key's current value. */
   private readonly current = new Map<string, number[]>();
   private readonly failed = new Set<string>();
 
@@ -78,10 +72,7 @@ export class Interleaving {
     return false;
   }
 
-  /**
-   * Appends to the total order being built every read that can legally come next. Returns the writes that could come
-   * next, in history order.
-   */
+  /** Appends to the order every read that can legally come next. Returns the writes that could, in history order. */
   private advance(): number[] {
     const { chains, keys } = this.dependencies;
     for (;;) {

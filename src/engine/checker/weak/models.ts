@@ -25,17 +25,11 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/**
- * The checker first tries a quick search for a sequential order, before the slower step of inferring more ordering
- * edges. That search may take one step per transaction plus this many.
- */
+/** Before inferring more ordering edges, a quick search for an order may take a step per transaction plus this many. */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
-/**
- * Upper limit on the number of transactions times the number of sessions in one part of a history. The vector clocks
- * need that many entries, at 4 bytes each.
- */
+/** The limit on transactions × sessions in one part of a history. The vector clocks need that many 4-byte entries. */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
 interface Part {
@@ -116,10 +110,7 @@ export class WeakModels {
     return reindexProof(proofOf(transactions, contradiction, judge), positions);
   }
 
-  /**
-   * Checks the history against `model`. As a shortcut, it first checks only the operations in `few`, which already
-   * violated a stronger model and may violate this one too.
-   */
+  /** Checks the history against `model`. For speed, first tries the operations `few`, which broke a stronger model. */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {
       const left = contradictionOf(model, fewer, causality(fewer), PROOF_BUDGET);
@@ -149,10 +140,7 @@ export class WeakModels {
   }
 }
 
-/**
- * Adds real-time order to the dependencies of a small set of operations, and looks for a cycle in the result. Returns
- * null if there is none.
- */
+/** Adds real-time order to the dependencies of a few operations, and returns a cycle in the result, or null. */
 function contradictionInTime(dependencies: SessionDependencies): EdgeCycle | null {
   const edges = [...dependencies.edges, ...dependencies.inTime()];
   const order = new PartialOrder(dependencies.size, dependencies, edges);
@@ -190,8 +178,7 @@ function noInterleaving(
   budget: number,
 ): EdgeCycle | 'budget' | null {
   const { size, edges } = dependencies;
-  // Try a short search for a valid order first. It usually succeeds, which avoids the slower step of inferring more
-  // ordering edges (`saturateEdges`).
+  // Try a short search for a valid order first. It usually succeeds, which avoids the slower `saturateEdges`.
   const quickBudget = Math.min(budget, size + QUICK_BUDGET);
   if (new Interleaving(dependencies, edges).search(quickBudget) === true) return null;
   const found = saturateEdges(dependencies, order);

@@ -1,7 +1,4 @@
-/**
- * Turns a cycle into a small proof: takes the transactions that the cycle depends on, then drops transactions for
- * as long as the rest still violates the model.
- */
+/** Turns a cycle into a small proof: drops its supporting transactions for as long as the rest violates the model. */
 import { Graph, path } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 import { SessionDependencies, NOBODY } from './dependencies.ts';
@@ -72,10 +69,7 @@ export function proofOf(
   return reindexProof(proof, members);
 }
 
-/**
- * Keeps only the transactions whose indices are in `members`. Reads of values written by the removed transactions are
- * dropped too, since the writes that explain them are gone.
- */
+/** Keeps only the transactions whose indices are in `members`, and drops reads of values that the others wrote. */
 export function subHistory(
   transactions: readonly WeakModelTransaction[],
   members: readonly number[],

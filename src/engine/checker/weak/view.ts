@@ -7,10 +7,7 @@ import type { SessionChains, PartialOrder } from './partial-order.ts';
 
 interface Added {
   readonly edge: OrderEdge;
-  /**
-   * A vector clock. For each session, it counts the transactions of that session that must come before `edge.to`
-   * because of this edge.
-   */
+  /** A vector clock: for each session, how many of its transactions must precede `edge.to` because of this edge. */
   readonly clock: Int32Array;
 }
 

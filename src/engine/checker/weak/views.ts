@@ -19,10 +19,7 @@ import { causality, overwritten } from './isolation.ts';
 import { PartialOrder } from './partial-order.ts';
 import { SessionView } from './view.ts';
 
-/**
- * The result of deriving every ordering edge that the reads imply: either all those edges or, if they contradict each
- * other, a cycle among them.
- */
+/** The result of deriving every ordering edge that the reads imply: all those edges, or a cycle if they conflict. */
 export type Saturated =
   | { readonly contradiction: EdgeCycle }
   | { readonly edges: readonly OrderEdge[] };
@@ -40,8 +37,7 @@ export function contradictionOfViews(
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
       const found = contradictionOfView(dependencies, shared, reads, []);
-      // If this session has a valid causal order, it also satisfies PRAM (pipelined RAM), which is weaker. Skip to the
-      // next session.
+      // A session with a valid causal order also satisfies PRAM (pipelined RAM), which is weaker.
       if (!found || memory === 'causal') {
         if (found) return found;
         continue;
@@ -63,10 +59,7 @@ interface Shared {
   readonly edges: readonly OrderEdge[];
 }
 
-/**
- * The ordering constraints that all sessions share under PRAM consistency. Each session's operations keep their order,
- * and an update comes after the write of the version that it read.
- */
+/** The order that all sessions share under PRAM: each session's own order, and each update after the write it read. */
 function pipelined(dependencies: SessionDependencies): Shared {
   const { size, keys, reads } = dependencies;
   const edges = dependencies.edges.filter(
@@ -83,10 +76,7 @@ function readsUntil({ before, reads }: SessionDependencies, last: number): reado
   return found.toReversed();
 }
 
-/**
- * Repeatedly adds the ordering edges that one session's reads imply, until no new edge appears. Returns a cycle if the
- * edges contradict each other, and otherwise null.
- */
+/** Adds the ordering edges that one session's reads imply until no new one appears. Returns a cycle if any, else null. */
 function contradictionOfView(
   dependencies: SessionDependencies,
   { order, edges }: Shared,
@@ -111,10 +101,7 @@ function contradictionOfView(
   return view.broken ? contradictionIn(dependencies.size, [...edges, ...view.edges]) : null;
 }
 
-/**
- * Adds the ordering edges that must hold if one total order is to explain all reads. New edges can force further ones,
- * so it repeats until none is added or it finds a contradiction.
- */
+/** Adds the edges that any total order explaining all reads must have, until no more follow or they contradict. */
 export function saturateEdges(
   dependencies: SessionDependencies,
   happened: PartialOrder,
@@ -151,10 +138,7 @@ export function saturateEdges(
   }
 }
 
-/**
- * Picks a minimal element of `some` and drops the elements that it precedes. Ordering edges to the dropped elements
- * would follow by transitivity anyway.
- */
+/** Picks a minimal element of `some` and drops those that it precedes, since edges to them follow by transitivity. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,

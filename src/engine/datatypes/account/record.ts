@@ -17,10 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /**
-   * The number of extra times that this debit or credit was applied because of retries. Undoing the posting reverses
-   * only its first application.
-   */
+  /** How many extra times retries applied this debit or credit. Undoing the posting reverses only the first time. */
   readonly repeats?: number;
 }
 
@@ -92,10 +89,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/**
- * A bank account without idempotency keys: a retry of a debit or credit that already succeeded is applied a second
- * time, provided that the balance stays at or above zero.
- */
+/** An account without idempotency keys: a retried debit or credit is applied again, unless that would overdraw it. */
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
@@ -105,10 +99,7 @@ const repeating: Kind['change'] = (seen, request, at) => {
   return contentOf({ balance: account.balance + first.amount, postings });
 };
 
-/**
- * An injected bug: the account forgets the ids of past operations, so a retried debit or credit changes the balance
- * again. Its postings still list the operation only once.
- */
+/** An injected bug: the account forgets operation ids, so a retry changes the balance again but is listed only once. */
 const forgets: Partial<Kind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
@@ -128,8 +119,7 @@ const forgetsUndos: Partial<Kind> = {
 
 export const account: Kind = {
   name: 'account',
-  // Clients cannot act on an account directly, so `acts` is empty. Only other services call it, with the operations in
-  // `serves`.
+  // Clients have no operations (`acts`) on an account. Only other services call it, with those in `serves`.
   acts: [],
   serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
@@ -141,10 +131,7 @@ export const account: Kind = {
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/**
- * The rupees that the account spent out of credits that a saga later cancelled. This is how far the account would have
- * been overdrawn without those credits.
- */
+/** The rupees spent out of credits that a saga later cancelled, i.e. the overdraft there would be without them. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

@@ -27,10 +27,7 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/**
- * The amount that the counter has provably lost: how far its value is below the lowest value it could have if every
- * acknowledged change had been applied.
- */
+/** How much the counter provably lost: how far it is below the lowest value that its acknowledged changes allow. */
 export function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],

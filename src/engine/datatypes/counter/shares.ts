@@ -32,10 +32,7 @@ interface Shared extends CounterState {
    * independently. Absent if there was no such switch.
    */
   readonly versions?: SwitchSnapshots;
-  /**
-   * The counter snapshots that replicas exchanged when the service last switched to a mode with a replicated log, such
-   * as Raft. Absent if it never has.
-   */
+  /** The counter snapshots that replicas exchanged at the last switch to a log-based mode such as Raft, if any. */
   readonly log?: SwitchSnapshots;
   readonly gifts?: RightsTransfers;
 }
@@ -72,10 +69,7 @@ function commonIn(state: Shared): number {
   return unheard.reduce((sum, replicaId) => sum - partOf(state, replicaId, log.copies), left);
 }
 
-/**
- * Merges two sets of replica snapshots if they were taken at the same mode switch (`since`). Otherwise returns the set
- * from the later switch.
- */
+/** Merges two sets of replica snapshots from the same mode switch (`since`). Otherwise returns the later set. */
 function joined(
   a: SwitchSnapshots | undefined,
   b: SwitchSnapshots | undefined,

@@ -13,7 +13,6 @@ export interface PnCounter {
 
 export const EMPTY: PnCounter = { up: [], down: [] };
 
-/** `amount` may be negative. */
 export const add = ({ up, down }: PnCounter, replica: ReplicaId, amount: number): PnCounter =>
   amount < 0
     ? { up, down: sums(down, [[replica, -amount]]) }

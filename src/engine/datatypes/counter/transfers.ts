@@ -7,28 +7,19 @@ import { greater, sums } from '../record.ts';
 import type { Counts } from '../record.ts';
 
 export interface RightsTransfers {
-  /**
-   * The time at which the counter's value was last divided into per-replica spending rights, or 0 for the initial
-   * division. Transfers made before this time no longer count.
-   */
+  /** When the value was last split into per-replica spending rights (initially 0). Earlier transfers no longer count. */
   readonly since: Micros;
   /** Total transferred, by (giver, receiver) pair. */
   readonly given: Counts;
 }
 
-/**
- * An upper bound on the number of replicas in a service. It is the multiplier that packs a (giver, receiver) pair of
- * replica ids into one number.
- */
+/** An upper bound on replicas per service, used as the multiplier that packs a (giver, receiver) pair into a number. */
 const PAIRS = 256;
 
 const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>
   transfers?.since === since ? transfers.given : [];
 
-/**
- * The spending rights of a bounded counter that a replica has received from other replicas, minus those that it has
- * given away.
- */
+/** A replica's net gain in a bounded counter's spending rights: those received from others minus those given away. */
 export const gainOf = (
   transfers: RightsTransfers | undefined,
   since: Micros,
@@ -42,10 +33,7 @@ export const gainOf = (
     0,
   );
 
-/**
- * Records that replica `giver` has transferred spending rights to other replicas. `amounts` lists each receiver and its
- * amount, in replica order.
- */
+/** Records that `giver` has transferred spending rights. `amounts` lists each receiver and amount, in replica order. */
 export function give(
   transfers: RightsTransfers | undefined,
   since: Micros,

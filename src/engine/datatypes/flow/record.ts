@@ -17,19 +17,13 @@ export interface Payment<Stage extends string = string> {
   readonly stage: Stage;
   /** Indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
-  /**
-   * Set after a call to another service has timed out, if the `failover` option is on. The payment's later calls then
-   * start with a different replica of the called service.
-   */
+  /** With `failover` on, set once a call to a service times out. The payment's later calls try another replica first. */
   readonly late?: true;
   /** Set if a debit was declined for insufficient funds. The client is told so before other steps are undone. */
   readonly short?: true;
 }
 
-/**
- * The most payments that one key can hold. A limit is needed because payments are never deleted: they are kept so that
- * a repeated request is recognised and not paid twice.
- */
+/** Maximum payments per key. None is ever deleted, so that a repeated request is recognised and not paid twice. */
 const MOST = 1000;
 const BACKOFF = [1_000_000, 2_000_000, 4_000_000, 8_000_000];
 
@@ -135,8 +129,7 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   if (result) return returned(table, seen, result);
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
-    // The cancellation may arrive before its payment. Store a placeholder with the payment's id, so that the payment
-    // does not start if it arrives later.
+    // A cancellation may overtake its payment. Store a placeholder under the payment's id, so that it never starts.
     const mark = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
     return paymentIn(seen, mark.id) ? seen : contentOf(table, [...payments, mark]);
   }
@@ -168,8 +161,7 @@ const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   needs: (content, payer, asked, id) => {
     const request = actionFieldsOf(asked, 'pay-to');
     if (!request || paymentIn(content, id)) return [];
-    // List the services that the payment calls. Skip the undo and commit calls (those with `of`), because each goes to
-    // the same service as the call that it undoes or commits.
+    // List the services that the payment calls. Skip undo and commit calls (with `of`): they go to the same services.
     return Object.values(calls).flatMap((call) =>
       call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
     );
@@ -224,10 +216,7 @@ export const terminal: Kind = {
       : {},
 };
 
-/**
- * The data type for multi-step payments. It supports no operations until the scenario supplies the payment's state
- * machine (`FlowTable`).
- */
+/** The data type for multi-step payments. It has no operations until the scenario supplies a state machine (`flow`). */
 export const flow: Kind = {
   name: 'flow',
   initial: (data) => ({ data }),

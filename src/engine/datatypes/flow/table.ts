@@ -1,7 +1,4 @@
-/**
- * Scenario format of a multi-step payment ("flow"): a state machine whose stages call other services. README.md
- * explains each field.
- */
+/** The format of a multi-step payment ("flow"): a state machine whose stages call other services. See README.md. */
 import type { Key, Micros } from '../../model.ts';
 
 export interface FlowCall {

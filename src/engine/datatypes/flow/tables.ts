@@ -1,7 +1,4 @@
-/**
- * State machines of the built-in multi-step payments. Do not reorder their calls: the indices are part of
- * operation ids in saved runs.
- */
+/** State machines of the built-in multi-step payments. Keep their calls in order: saved runs store the indices. */
 import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
@@ -11,10 +8,7 @@ const seconds = (...times: number[]): number[] => times.map((time) => time * 1_0
  * must reply within 15 s (NPCI circular, April 2025); we assume 6 s for each of the two banks.
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
-/**
- * Retries until the bank answers. This models the banks' reconciliation, which in reality may take until the next
- * day.
- */
+/** Retries until the bank answers. This models reconciliation, which at real banks may take until the next day. */
 const UNTIL_ANSWERED = { backoff: seconds(5, 10, 20, 40, 60) };
 
 const debit: FlowCall = { act: 'take' };
@@ -27,8 +21,7 @@ const ENDS = {
   paid: { reply: 'ok' },
   returned: { reply: 'returned' },
   refused: { reply: 'insufficient' },
-  // The payment ended before anything was debited, because the payer's bank was overloaded or the client cancelled it
-  // first.
+  // The payment ended before any debit, because the payer's bank was overloaded or the client cancelled it first.
   dropped: { reply: 'returned' },
 } as const;
 
@@ -96,8 +89,7 @@ export const TWO_PHASE = {
       onTimeout: 'freeing',
     },
     settling: { call: ['commit-debit', 'commit-credit'], ...UNTIL_ANSWERED, onOk: 'paid' },
-    // Abort stage of two-phase commit. The decision to abort is final, so the client is told at once, without waiting
-    // for the banks to confirm the refund and cancellation.
+    // The abort stage. An abort is final, so the client is told at once, before the banks confirm the rollback.
     freeing: { call: ['refund', 'cancel'], ...UNTIL_ANSWERED, reply: 'returned', onOk: 'returned' },
     ...ENDS,
   },
@@ -145,10 +137,7 @@ export const TERMINAL = {
   limit: { each: FLOOR_LIMIT, total: 2000, onExceeded: 'reversing' },
 } satisfies FlowTable;
 
-/**
- * The steps of an outbox for batched bank transfers (India's NEFT). It accepts a transfer order at once, then resends
- * the order until it gets a reply.
- */
+/** An outbox for batched bank transfers (India's NEFT): it accepts an order at once, then resends it until answered. */
 export const ORDERS: FlowTable = {
   request: 'pay',
   calls: { order: { act: 'order' } },

@@ -11,10 +11,7 @@ export interface LedgerEntry {
   /** Change to the balance in rupees; negative for a payment. */
   readonly amount: number;
   readonly by: ReplicaId;
-  /**
-   * The id of the entry that this one cancels. The cancellation applies even if it reaches a replica before that entry
-   * does.
-   */
+  /** The id of the entry that this one cancels. The cancellation holds even if it reaches a replica first. */
   readonly undoes?: OperationId;
 }
 
@@ -23,10 +20,7 @@ export interface Ledger {
   readonly from: number;
   /** Sorted by id. */
   readonly entries: readonly LedgerEntry[];
-  /**
-   * How much each replica may still spend without coordination, as a bounded counter. Present only if the balance is
-   * split into per-replica shares.
-   */
+  /** A bounded counter of what each replica may still spend on its own. Set only if the balance is split into shares. */
   readonly rights?: Content;
 }
 
@@ -138,10 +132,7 @@ function sharedOut(rights: Kind): Partial<Kind> {
   };
 }
 
-/**
- * Creates the ledger data type. `rights` is the bounded-counter data type, which the ledger uses when each replica may
- * spend only its own share of the balance.
- */
+/** Creates the ledger data type. It uses the bounded counter `rights` when each replica may spend only its share. */
 export const ledgerWith = (rights: Kind): Kind => ({
   name: 'ledger',
   only: ['pay', 'add'],
@@ -152,12 +143,10 @@ export const ledgerWith = (rights: Kind): Kind => ({
   join,
   missing: (content, request) =>
     request.filter(({ id, outcome }) => outcome === 'ok' && !has(content, id)).length,
-  // Adapts the ledger to a key's settings. A spending `limit` takes effect only when replicas merge their ledgers
-  // (`join` is 'merge') instead of overwriting each other's.
+  // Adapts the ledger to a key's settings. A spending `limit` applies only if replicas merge their ledgers.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // `serves` lists the actions that other services may call on this ledger. It is emptied here, because their debits
-    // would bypass the spending limit.
+    // Empty `serves` (the actions that other services may call), since their debits would bypass the spending limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

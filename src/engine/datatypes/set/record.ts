@@ -27,8 +27,7 @@ const changedBy =
     }
     const removed = actionFieldsOf(change, 'remove');
     if (!removed) return null;
-    // A remove deletes only what the client saw in its last read of the set (`at.shown`). If the client has never read
-    // the set, the current state is used instead.
+    // A remove deletes only what the client last read (`at.shown`). If it never read the set, use the current state.
     const shown = at.shown ? stateOf(at.shown) : state;
     return contentOf(remove(state, String(removed['item']), shown));
   };

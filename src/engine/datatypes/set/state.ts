@@ -37,10 +37,7 @@ export function remove(state: OrSet, item: string, shown: OrSet): OrSet {
   return { ...state, items: sorted(new Map(state.items).set(item, left)) };
 }
 
-/**
- * Merges two observed-remove sets. If one set has seen an add's tag but no longer holds it, the item was removed or
- * added again there, so the merged set drops that tag.
- */
+/** Merges two observed-remove sets. A tag that one set has seen but no longer holds was removed, so it is dropped. */
 export function join(a: OrSet, b: OrSet): OrSet {
   const names = new Set([...a.items, ...b.items].map(([name]) => name));
   const items = new Map<string, readonly ChangeTag[]>();

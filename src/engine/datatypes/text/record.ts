@@ -31,8 +31,8 @@ function written(
 }
 
 /**
- * Counts how many times the string `textKind` was inserted. `letters` is in order of creation, not reading order, so an
- * inserted string stays contiguous even if later edits split it in the text.
+ * Counts how often the string `textKind` was inserted. `letters` is in creation order, so an inserted string stays
+ * contiguous even if later edits split it.
  */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters

@@ -42,10 +42,7 @@ export function onAntiEntropyTimer(step: DynamoStep): void {
   armAntiEntropy(step);
 }
 
-/**
- * Handles Merkle tree nodes from a peer during anti-entropy. For nodes whose hashes differ from ours, replies with
- * their children or, at leaf level, with the stored versions.
- */
+/** Replies to a peer's Merkle nodes that differ from ours with their children or, for leaves, the stored versions. */
 export function onMerkle(
   step: DynamoStep,
   from: ReplicaId,

@@ -8,10 +8,7 @@ import type { DynamoRecord, DynamoVersion } from './types.ts';
 type Applied = Extract<DynamoRecord, { kind: 'applied' }>;
 
 const CACHE_SIZE = 256;
-/**
- * A cache of the most recent journal record for each client's writes. Replicas can safely share these records because
- * they are immutable.
- */
+/** Caches the latest journal record of each client's writes. The records are immutable, so replicas share them. */
 const latest = new Array<Applied | undefined>(CACHE_SIZE);
 
 export function appliedRecord(version: DynamoVersion): Applied {

@@ -1,7 +1,4 @@
-/**
- * Dynamo's defaults. Timeouts, hint window, read repair and fanout match Cassandra; upstream-defaults.ts lists the
- * differences.
- */
+/** Dynamo's defaults. Timeouts, hint window, read repair and fanout match Cassandra; see upstream-defaults.ts. */
 import { SECOND } from '../../model.ts';
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';

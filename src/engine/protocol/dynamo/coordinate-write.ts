@@ -1,4 +1,4 @@
-/** A coordinator's quorum writes: replicates a version, awaits acknowledgements and stores hints for the missing. */
+/** A coordinator's quorum write: it sends out a version, awaits acknowledgements and keeps hints for absent replicas. */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import { trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';

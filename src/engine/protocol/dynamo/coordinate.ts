@@ -52,8 +52,7 @@ export function onOperationTimeout(step: DynamoStep, operation: OperationId): vo
       ? coordination.answers.map(({ from }) => from)
       : coordination.readFrom;
   out.note({ kind: 'timed-out', operation, key: op.key, phase: 'read', answered });
-  // The operation timed out while it was reading. An update has written nothing at that point, so it definitely failed.
-  // A plain read that times out is reported as `unknown`.
+  // An update that times out while reading has written nothing, so it failed. A plain read is reported as `unknown`.
   const outcome = op.f === 'read' ? 'unknown' : 'failed';
   out.respond(operation, { outcome, why: 'timed-out', answeredBy: answered });
 }

@@ -8,22 +8,13 @@ import type { DynamoVersion } from './types.ts';
 
 const PER_CLIENT = 16;
 
-/**
- * Stores each client's recent writes, so that retries can be recognised. It favours a fast `add` over a fast lookup,
- * because every write is added but retries are rare.
- */
+/** Stores each client's recent writes to recognise retries. Retries are rare, so `add` is optimized over lookup. */
 export class RecentWrites {
   /** For each client, its row in `heads` and `versions`. Rows are numbered in order of first appearance. */
   private rows = new Map<ClientId, number>();
-  /**
-   * Two numbers for each client: `heads[2 * row]` is the highest id among its writes, and `heads[2 * row + 1]` is how
-   * many of its writes have been added.
-   */
+  /** For each client, `heads[2 * row]` is its highest write id and `heads[2 * row + 1]` its number of added writes. */
   private heads: number[] = [];
-  /**
-   * The last `PER_CLIENT` versions that each client wrote, ordered by id. Each client has its own ring buffer within
-   * this flat array.
-   */
+  /** Each client's last `PER_CLIENT` versions, ordered by id. This flat array holds one ring buffer per client. */
   private versions: (DynamoVersion | undefined)[] = [];
 
   add(version: DynamoVersion): void {

@@ -171,8 +171,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   numbers,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // A majority is counted among the key's owners on the hash ring. `since` identifies the membership configuration, and
-  // is always 0 because the ring never changes.
+  // A majority is counted among the key's owners. The ring never changes, so the membership version (`since`) is 0.
   deciders: (state, key) => ({ groups: [walkOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {

@@ -1,4 +1,4 @@
-/** Hinted handoff (Dynamo §4.6): hints are sent when their owner seems alive, and deleted once acknowledged. */
+/** Hinted handoff (Dynamo §4.6): a hint is sent when its target replica seems alive, and deleted once acknowledged. */
 import { INITIAL } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
 import { NEVER, trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';

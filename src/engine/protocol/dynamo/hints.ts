@@ -17,10 +17,7 @@ export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
  */
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
-/**
- * Finds the stored hint (hinted handoff) for `owner` that this version would replace. A CRDT keeps one hint per key;
- * other data keeps one hint per write.
- */
+/** Finds the stored hint for `owner` that this version replaces. CRDTs keep one hint per key, other data per write. */
 export function hintLike(
   hints: HintStore,
   owner: ReplicaId,

@@ -30,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal when its service switches to Dynamo. It stores the keys that it owns and keeps hints for
- * the rest. A value that the switch converts also gets hints for its other owners, so that it spreads quickly.
+ * Builds a replica's journal when its service switches to Dynamo: it stores the keys it owns and keeps hints for the
+ * rest. Values converted by the switch are also hinted to their other owners, to spread quickly.
  */
 export function inherit(
   self: ReplicaId,

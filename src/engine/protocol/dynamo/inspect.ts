@@ -44,10 +44,7 @@ export interface DynamoInspection extends ReplicaInspection {
     readonly storedAt: Micros;
   })[];
   readonly hintCount: number;
-  /**
-   * The Paxos acceptor states to display. The list is truncated to those with the highest ballots, and `proposers` is
-   * truncated to the oldest ones.
-   */
+  /** The Paxos acceptor states to display, limited to the highest ballots. `proposers` is limited to the oldest. */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;
   readonly proposers: readonly InspectedProposer[];

@@ -54,10 +54,7 @@ export function requirement(
   }
 }
 
-/**
- * Finds the first quorum in `required` that `replicas` do not satisfy, and returns how many replicas it has and needs.
- * Null if every quorum is satisfied.
- */
+/** For the first quorum in `required` that `replicas` do not satisfy, returns the counts it has and needs; else null. */
 export function shortage(
   required: Requirement,
   replicas: readonly ReplicaId[],

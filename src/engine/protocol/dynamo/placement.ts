@@ -58,8 +58,7 @@ export function placeReplicas(
 
 /** The replicas that an operation on `key` goes to, given which are believed alive. Cached. */
 export function placementOf({ state, config }: DynamoStep, key: Key): Placement {
-  // A mode switch may keep the replica's state but change its read and write levels, so clear the cached
-  // placements.
+  // A mode switch may keep the replica's state but change its read and write levels, so clear the placement cache.
   if (state.placedUnder !== config) {
     state.placedUnder = config;
     state.placements = new Map();

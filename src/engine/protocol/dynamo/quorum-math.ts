@@ -45,8 +45,7 @@ export function leastOverlap(
   owners: readonly ReplicaId[],
   region: RegionOf,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
-  // If only the read quorum is restricted by region, swap the two and choose it first. The unrestricted quorum can then
-  // avoid its replicas, which gives the least overlap.
+  // Choose the region-restricted quorum first, so the unrestricted one can avoid its replicas and overlap least.
   if (isAnywhere(write) && !isAnywhere(read)) {
     const swapped = leastOverlap(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };

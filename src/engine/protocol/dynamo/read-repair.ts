@@ -17,7 +17,10 @@ export function findStaleReplicas(
   return { right, stale };
 }
 
-/** Sends `newest` to the `stale` replicas and returns the remote ones. They acknowledge unless `operation` is 0. */
+/**
+ * Sends `newest` to the `stale` replicas and returns those other than this replica. They acknowledge unless `operation`
+ * is 0.
+ */
 export function repair(
   step: DynamoStep,
   newest: DynamoVersion,

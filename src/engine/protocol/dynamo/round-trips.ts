@@ -19,7 +19,7 @@ export function heartbeatFor(step: DynamoStep, peer: ReplicaId): Heartbeat {
   return upTo === null ? beat : { ...beat, upTo };
 }
 
-/** Updates the round-trip estimate for a heartbeat's sender. `steady` is the arrival time. */
+/** Updates the round-trip estimate for a heartbeat's sender. `steady` is the arrival time on the monotonic clock. */
 export function measureRoundTrip(
   state: DynamoState,
   { suspectAfter }: DynamoConfig,
@@ -29,8 +29,7 @@ export function measureRoundTrip(
 ): void {
   let { roundTrip, spread } = state.ways[from]!;
   if (echo !== null && held > suspectAfter) {
-    // `held` is the time since the peer last heard from this replica. It exceeds the failure-detection timeout, so
-    // treat the peer as the farthest replica instead of using this measurement.
+    // The peer has not heard from this replica for longer than the failure timeout, so rank it as the farthest.
     roundTrip = FAR;
     spread = 0;
   } else if (echo !== null) {
@@ -61,10 +60,7 @@ export function keepInOrder(state: DynamoState): void {
 const atLeast = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip - spread;
 const atMost = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip + spread;
 
-/**
- * True if `nearness`, the peers grouped from nearest to farthest, is still in the order of the measured round-trip
- * times, allowing for jitter.
- */
+/** True if the peer groups in `nearness` are still sorted by measured round-trip time, allowing for jitter. */
 function isInOrder({ ways, nearness }: DynamoState): boolean {
   let nearest = Infinity;
   for (let i = nearness.length - 1; i >= 0; i -= 1) {

@@ -100,10 +100,7 @@ export const dynamoSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
 
-/**
- * Rejects the staleness settings (`age`, `darkAfter`) if some host does not store every key, because staleness can be
- * computed only under full replication.
- */
+/** Rejects `age` and `darkAfter` unless every host stores every key, since staleness cannot be computed otherwise. */
 function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
   const { age, darkAfter, n, perRegion, coordinator } = settings as DynamoScenarioSettings;
   const boundSetting = age === true ? 'age' : darkAfter !== undefined && 'darkAfter';

@@ -20,10 +20,7 @@ export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
   reckonedAt: 0,
 });
 
-/**
- * Called when a read is answered. Cancels its speculative retry timer. If the retry delay is a percentile of read
- * latency, also records how long this read took since it began at `since`.
- */
+/** Cancels an answered read's speculative retry. If the retry delay is a percentile, also records the read's latency. */
 export function readIsAnswered(step: DynamoStep, operation: OperationId, since: Micros): void {
   const { state, config, steady, out } = step;
   if (config.speculativeRetry === 0) return;

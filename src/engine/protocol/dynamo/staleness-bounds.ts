@@ -50,10 +50,7 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/**
- * Returns a time such that `peer` has received every write that this replica made before it, or null if unknown. The
- * time is converted to `peer`'s clock.
- */
+/** Returns a time, by `peer`'s clock, before which all of this replica's writes have reached `peer`; null if unknown. */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;
@@ -67,10 +64,7 @@ export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId):
   return since === NEVER ? null : sentAt + since - heardAt;
 }
 
-/**
- * Records that this replica has received all writes that replica `from` made up to the time `upTo`. The recorded time
- * never decreases.
- */
+/** Records that this replica has every write that replica `from` made up to `upTo`. That time never decreases. */
 export function recordUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
   state.upTo[from] = Math.max(state.upTo[from]!, upTo);
 }

@@ -5,10 +5,7 @@ import type { OperationId } from '../../model.ts';
 type Name = `operation/${OperationId}`;
 
 const CACHE_SIZE = 256;
-/**
- * A cache of timer names: `ids` holds an operation id, and `names` its timer's name. Each client uses one slot, at its
- * id modulo `CACHE_SIZE`.
- */
+/** Caches timer names (`names`) by operation id (`ids`). Each client uses the slot at its id modulo `CACHE_SIZE`. */
 const ids = new Float64Array(CACHE_SIZE).fill(NaN);
 const names = new Array<Name>(CACHE_SIZE);
 

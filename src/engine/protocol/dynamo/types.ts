@@ -153,7 +153,7 @@ export interface Heartbeat {
    */
   readonly echo: Micros | null;
   readonly held: Micros;
-  /** The receiver has all of the sender's writes up to this time, in the receiver's monotonic clock. */
+  /** The receiver has all of the sender's writes up to this time, as measured on the receiver's monotonic clock. */
   readonly upTo?: Micros;
 }
 
@@ -224,25 +224,16 @@ export interface Declined {
   readonly reply: Reply;
 }
 
-/**
- * One destination of a write. `replica` receives it on behalf of `owner`; the two differ when `replica` is a fallback
- * for an unreachable owner.
- */
+/** A write's destination. `replica` receives it for `owner`, and is a fallback replica if the owner is unreachable. */
 export interface Target {
   readonly replica: ReplicaId;
   readonly owner: ReplicaId;
 }
 
 export interface Placed {
-  /**
-   * The live replicas that receive the write. Each is either an owner of the key, or a fallback that stores the write
-   * for an unreachable owner.
-   */
+  /** The live replicas that receive the write: owners of the key, or fallbacks for unreachable owners. */
   readonly targets: readonly Target[];
-  /**
-   * The key's owners that are unreachable and for which no fallback replica was found. The coordinator itself stores
-   * hints for them.
-   */
+  /** The key's unreachable owners that have no fallback replica. The coordinator itself stores hints for them. */
   readonly unplaced: readonly ReplicaId[];
 }
 
@@ -250,10 +241,7 @@ export interface Placed {
 export interface Placement extends Placed {
   /** The live replicas that serve the key, nearest first. */
   readonly live: readonly ReplicaId[];
-  /**
-   * The quorums that the configured read and write consistency levels require, computed from the replicas that own the
-   * key.
-   */
+  /** The quorums that the configured read and write consistency levels require among the replicas that own the key. */
   readonly required: { readonly read: Requirement; readonly write: Requirement };
   /** For reads and for writes: the nearest live replicas that are just enough for a quorum. */
   readonly enough: { readonly read: readonly ReplicaId[]; readonly write: readonly ReplicaId[] };
@@ -262,7 +250,7 @@ export interface Placement extends Placed {
 /** The unchanging data of a write that is waiting for acknowledgements. */
 export interface Write {
   readonly version: DynamoVersion;
-  /** The replicas that an update read. Empty for a blind write or a retry. */
+  /** The replicas from which this update read the old value. Empty for a blind write or a retry. */
   readonly readFrom: readonly ReplicaId[];
   readonly targets: readonly Target[];
   readonly required: Requirement;
@@ -298,16 +286,16 @@ export type Coordination =
       readonly kind: 'writing';
       readonly write: Write;
       readonly acked: readonly ReplicaId[];
-      /**
-       * True once the client has been sent its reply. Later acknowledgements are still collected, because they
-       * determine which replicas need a hinted handoff.
-       */
+      /** True once the client has its reply. Later acks still count: they decide which replicas need a hint. */
       readonly answered: boolean;
     };
 
 /** Round-trip measurements for one peer, from heartbeats. Immutable. */
 export interface PeerRoute {
-  /** Send time of the peer's last heartbeat by its clock; null if none. `heardAt` is its local arrival time. */
+  /**
+   * `sentAt` is when the peer sent its last heartbeat, by its own clock (null if none). `heardAt` is when it arrived,
+   * by this replica's clock.
+   */
   readonly sentAt: Micros | null;
   readonly heardAt: Micros;
   /** Smoothed round-trip time. `spread` is its mean deviation. */
@@ -320,10 +308,7 @@ export interface ReadTimes {
   /** Ring buffer of the latest read latencies. */
   readonly recent: Micros[];
   count: number;
-  /**
-   * `patience` is how long a read currently waits before it also asks another replica (a speculative retry).
-   * `reckonedAt` is when that delay was last computed.
-   */
+  /** `patience` is how long a read waits before also asking another replica. It was last computed at `reckonedAt`. */
   patience: Micros;
   reckonedAt: Micros;
 }
@@ -337,22 +322,16 @@ export interface DynamoState {
   readonly contexts: Map<Key, VersionVector>;
   /** Hints for other replicas, stored apart from `store` (Dynamo §4.6). */
   readonly hints: HintStore;
-  /**
-   * The versions that some peer is not yet known to have. They are tracked only if staleness bounds are configured. The
-   * array is replaced rather than mutated.
-   */
+  /** The versions that some peer may lack, tracked only under staleness bounds. The array is replaced, never mutated. */
   debts: readonly UndeliveredVersion[];
-  /**
-   * For each key, the version that each replica is known to hold. It is tracked only for data types that need to know
-   * what other replicas have confirmed.
-   */
+  /** For each key, the version that each replica is known to hold. Tracked only for data types that need it. */
   readonly confirmed: Map<Key, readonly (DynamoVersion | null)[]>;
-  /**
-   * For each peer, a time on this replica's monotonic clock. This replica has every write that the peer made up to that
-   * time.
-   */
+  /** For each peer, the time on this replica's monotonic clock up to which it has all of that peer's writes. */
   readonly upTo: Micros[];
-  /** Each client's latest writes seen here, so that a retry keeps its original timestamp. */
+  /**
+   * The latest writes that this replica has seen from each client, kept so that a retried write gets its original
+   * timestamp.
+   */
   readonly remembered: RecentWrites;
   /** Each client's latest update declined here, so that a retry gets the same reply. */
   readonly declined: Map<ClientId, Declined>;
@@ -367,10 +346,7 @@ export interface DynamoState {
   readonly ways: PeerRoute[];
   /** All peers in groups of equal distance, nearest first. */
   nearness: readonly (readonly ReplicaId[])[];
-  /**
-   * Caches which replicas each key's requests are sent to. The cache is discarded when the set of suspected peers or
-   * the order of peers by distance changes.
-   */
+  /** Caches the replicas that each key's requests go to, until the suspected peers or their distance order change. */
   placements: Map<Key, Placement>;
   placedUnder: DynamoConfig;
   readonly readTimes: ReadTimes;

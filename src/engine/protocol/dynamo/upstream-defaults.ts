@@ -53,8 +53,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { suspectAfter: 18_000_000, heartbeat: 1_000_000 } },
   },
   {
-    // Cassandra's default `speculative_retry` is 99p (TableParams.java): a read asks one more replica once it has taken
-    // longer than the 99th percentile.
+    // Cassandra's `speculative_retry` defaults to 99p (TableParams.java): a read slower than p99 asks one more node.
     id: 'speculation',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -86,8 +85,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { bareClock: true } },
   },
   {
-    // Turn anti-entropy off to match Cassandra, which runs it only on `nodetool repair`. The Dynamo paper (§4.7) runs
-    // it automatically.
+    // Cassandra runs anti-entropy only on `nodetool repair`, so turn it off. Dynamo (§4.7) runs it automatically.
     id: 'trees',
     modes: ['tunable'],
     whose: 'cassandra',
@@ -115,10 +113,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
 /** The usual replication factor of real deployments. */
 const USUAL_REPLICATION = 3;
 
-/**
- * Returns settings that give each key three replicas, either in total or in each region. Returns null if the service's
- * other settings or its consistency levels do not allow that.
- */
+/** Returns settings for three replicas per key, in total or per region. Null if the other settings do not allow it. */
 function threeReplicas(
   setup: ProtocolSetup,
   where: 'in all' | 'in each region',

@@ -59,14 +59,11 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
   return { kind: 'pass-back', id: message.request.id, reply };
 }
 
-/**
- * True for a forwarded client request and for its reply, which the network must not duplicate. With two copies of a
- * request, one could be refused while the other is applied.
- */
+/** True for a forwarded request or its reply. These are never duplicated, or one copy might fail and another apply. */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 
-/** The ids of the versions that a message's receiver may store. None for a read reply, which is not stored. */
+/** The ids of the versions in `message` that its receiver may store. Empty for a read reply, which is not stored. */
 export function carries(message: DynamoMessage): readonly VersionId[] {
   if (message.kind === 'copy') return [message.version.value.id];
   if (message.kind === 'read-reply') return NO_IDS;
@@ -101,10 +98,7 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/**
- * Returns a common message's numeric fields, which are a fast way to add the message to the run's trace hash. Returns
- * null for messages that have no such fast path.
- */
+/** Returns a message's numeric fields as a fast path for the trace hash, or null if the message has no fast path. */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   if (message.kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;

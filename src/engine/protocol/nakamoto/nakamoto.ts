@@ -44,7 +44,7 @@ export interface NakamotoState {
   readonly config: NakamotoConfig;
   /** Every block that this replica knows, on its chain or not. Each block's parent is also in the map. */
   readonly blocks: Map<BlockId, LedgerBlock>;
-  /** The longest chain, by height. Its entries are never mutated. */
+  /** The longest chain, indexed by block height. Its entries are never mutated. */
   readonly chain: Applied[];
   /** The requests included in `chain`, each with its block's height and its result. */
   readonly included: Map<OperationId, { readonly height: number; readonly reply: Reply }>;
@@ -88,10 +88,7 @@ function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, ou
 const work = ({ config }: NakamotoState, out: Out<Types>): void =>
   out.setTimer('mine', 1, LIMITS.duration, config.ownInterval);
 
-/**
- * Bitcoin paper, step 2: "Each node collects new transactions into a block." Payments whose money is already spent are
- * left out.
- */
+/** Bitcoin paper, step 2: "Each node collects new transactions into a block." Double spends are left out. */
 function mine(state: NakamotoState, out: Out<Types>): void {
   const { wallets } = state.config;
   const tip = tipOf(state);
@@ -145,10 +142,7 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
   return discarded.length;
 }
 
-/**
- * Returns a refusal if the request is invalid both at the chain's tip and at the newest confirmed block; otherwise
- * null.
- */
+/** Returns a refusal if the request is invalid both at the chain's tip and at the newest confirmed block, else null. */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;
   const replyAt = ({ wallets: { cells } }: Applied): Reply => {
@@ -287,8 +281,7 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // Every replica's chain gets the same rank, because any of them may still become the longest. A payment therefore
-  // counts as lost only if no replica's chain contains it.
+  // Chains rank equally, since each may become the longest. So a payment is lost only if no replica's chain has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -311,8 +304,7 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop unaffordable payments from the mempool after every replayed journal record, not only at the end. Otherwise
-      // a later deposit could fund a payment that had already been rejected.
+      // Drop unaffordable payments after each record, or a later deposit could fund one that was already rejected.
       dropConflicts(state);
     }
     return state;

@@ -16,10 +16,7 @@ interface Interval {
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /**
-   * `heardAt[peer]` is when the last message from that peer arrived. `awaited[peer]` holds the send time of each
-   * request that the peer has not answered yet.
-   */
+  /** By peer: when its last message arrived (`heardAt`), and the send time of each unanswered request (`awaited`). */
   readonly heardAt: Micros[];
   readonly awaited: Map<OperationId, Micros>[];
 }
@@ -60,10 +57,7 @@ export function countReply(
   intervals.at(-1)![now - sentAt > lateAfter ? 'late' : 'timely']++;
 }
 
-/**
- * Ends the current monitoring interval. Returns the requests per second (`load`) and the fraction of late replies
- * (`late`), averaged over the most recent intervals.
- */
+/** Ends the monitoring interval. Returns recent averages of requests per second and of the fraction of late replies. */
 function closeInterval(
   { awaited, intervals }: Monitor,
   config: PolicyConfig,

@@ -1,10 +1,7 @@
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 
-/**
- * The measurements from which a replica chose which rule of its adaptive policy to apply. A measurement that the policy
- * does not use is absent.
- */
+/** The measurements from which a replica chose a rule of its adaptive policy. Those the policy ignores are absent. */
 export interface Signals {
   readonly load?: number;
   readonly late?: number;

@@ -84,8 +84,7 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica is already the leader, so the takeover only changes the voters and needs no delay. `yields` makes it
-  // lose to a competing takeover by another replica.
+  // A leader's own takeover only changes the voters, so it needs no delay. `yields` lets a rival takeover win.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 
@@ -102,8 +101,7 @@ export function createPolicyWrapper(
     return kind === 'request' || kind === 'copy';
   };
 
-  // Derive each rule's configuration once and reuse that object, because the wrapped protocol may use the object's
-  // identity as a cache key.
+  // Derive each rule's configuration only once, because the wrapped protocol may use its identity as a cache key.
   const derived = new WeakMap<RuleInForce, { readonly from: object; readonly config: object }>();
   const configUnder = (rule: RuleInForce | null, from: object): object => {
     if (!withLevels || (rule?.read ?? rule?.write) === undefined || !rule) return from;

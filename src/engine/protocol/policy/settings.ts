@@ -13,16 +13,13 @@ import type { ConsistencyLevelName } from '../../validation/level.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import type { Same } from '../../validation/same-type.ts';
 
-/** When a policy rule matches. Each field is a minimum, and all must be met. */
+/** The condition under which a policy rule matches. Each field is a minimum, and all must be met. */
 export interface RuleCondition {
   /** Client requests per second that reach this replica. */
   load?: number;
   /** Fraction of this replica's requests to other replicas that got no reply within `lateAfter`. */
   late?: number;
-  /**
-   * Matches when peers have not been heard from for `silentAfter`. A number means at least that many peers; a list
-   * means all of the listed hosts.
-   */
+  /** Matches if at least this many peers, or all the listed hosts, have not been heard from for `silentAfter`. */
   silent?: number | string[];
   silentAfter?: Micros;
 }
@@ -61,10 +58,7 @@ export interface PolicySettings {
 }
 
 const optional = v.exactOptional;
-/**
- * The schema for a duration in an adaptive policy: 30 ms to 60 s. These bounds limit how many timers, health checks and
- * stored intervals a policy can need.
- */
+/** A duration in an adaptive policy: 30 ms to 60 s, to limit the number of timers, health checks and stored intervals. */
 const interval = micros(30_000, 60_000_000);
 const hosts = listSchema(id, LIMITS.hosts, 1);
 

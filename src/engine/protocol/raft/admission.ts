@@ -20,10 +20,7 @@ export interface AdmissionState {
 
 interface Guards {
   readonly breaker: BreakerSettings | undefined;
-  /**
-   * Rate limits, keyed by the name of a downstream service: how many requests that need that service are admitted per
-   * second.
-   */
+  /** For each downstream service, by name, how many requests that need it are admitted per second. */
   readonly limits: Readonly<Record<string, number>> | undefined;
   /** True if an admitted operation may still get a reply or time out. */
   readonly isUnderWay: (operation: OperationId) => boolean;

@@ -183,8 +183,7 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // Followers normally learn the commit index from the next AppendEntries. With the whole log committed, none is due,
-  // so broadcast the index now.
+  // With the whole log committed, no AppendEntries is due to carry the commit index, so broadcast it now.
   replicate(state, lead, context, serves);
   return true;
 }

@@ -9,7 +9,7 @@ import type { AwaitedCalls } from '../record.ts';
 export interface BreakerSettings {
   /** Number of consecutive timeouts that open the breaker. */
   readonly after: number;
-  /** How long the breaker stays open before it admits a trial, in microseconds. */
+  /** How long the breaker stays open before it admits a trial request, in microseconds. */
   readonly pause: Micros;
 }
 
@@ -17,7 +17,7 @@ interface Breaker {
   readonly silences: number;
   /** When the next trial request is admitted; null if the breaker is closed. */
   readonly triesAt: Micros | null;
-  /** The request admitted as a trial. Cleared when one of its calls times out. */
+  /** The trial request that the half-open breaker let through. Cleared when one of that request's calls times out. */
   readonly trial?: OperationId;
 }
 /** Circuit breakers by service. A service has no entry if its last call got a reply. */
@@ -36,10 +36,7 @@ export function breakerStateOf(
   return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
 }
 
-/**
- * Returns the circuit breaker's stored state, without looking at the time. So a breaker whose pause has expired is
- * still reported as `open` until it admits a trial request.
- */
+/** Returns the breaker's stored state. It ignores the time, so a breaker stays `open` until it admits a trial request. */
 export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.triesAt === null) return 'closed';
@@ -51,7 +48,10 @@ export interface AdmissionRequest {
   readonly needs: readonly string[];
 }
 
-/** Returns the updated circuit breakers if they admit the request, else null. A half-open one admits a single trial. */
+/**
+ * Returns the updated circuit breakers if they admit the request, otherwise null. A half-open breaker admits a single
+ * trial request.
+ */
 export function admitThroughBreakers(
   breakers: Breakers,
   { id, needs }: AdmissionRequest,
@@ -80,7 +80,7 @@ export function closeBreaker(breakers: Breakers, service: string): Breakers {
   return new Map([...breakers].filter(([name]) => name !== service));
 }
 
-/** Records a timed-out call. If the breaker is half-open, only a timeout of the trial request itself ends the trial. */
+/** Records a timed-out call. If the breaker is half-open, only a timeout of the trial request ends the trial. */
 export function recordBreakerTimeout(
   breakers: Breakers,
   service: string,

@@ -39,10 +39,7 @@ interface CallingState extends RaftState, AdmissionState {
 const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
-/**
- * True if this leader is committing the operation, or if the operation is waiting for a call to another service and
- * that call has a timeout (`patience`).
- */
+/** True if the operation is being committed by this leader, or awaits a service call with a timeout (`patience`). */
 function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
   return [...errands.values()].some(
@@ -59,10 +56,7 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-/**
- * Returns this replica's pending calls to another `service`, and the state of its circuit breaker for that service.
- * Only a leader makes calls, so this is null on any other replica.
- */
+/** This replica's pending calls to `service` and its circuit breaker's state. Null unless it is the leader. */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
   if (!state.calledIn) return null;
@@ -96,8 +90,8 @@ function afterStep(
 }
 
 /**
- * Wraps `raft` so that it can call other services. For each such service, `limits` gives the maximum number of requests
- * per second that may depend on it.
+ * Wraps `raft` so that it can call other services. `limits` is a rate limit per called service: how many client
+ * requests that need that service are admitted per second.
  */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,

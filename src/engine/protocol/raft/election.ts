@@ -79,8 +79,7 @@ export function becomeLeader(
 ): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // A heartbeat round is identified by the time at which it was sent, so `round`, `confirmed` and `acked` start at
-  // `now` instead of 0.
+  // A heartbeat round is identified by its send time, so `round`, `confirmed` and `acked` start at `now`, not 0.
   const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),

@@ -44,8 +44,7 @@ export function exportVersions(
   const taken = isJoining(state) ? (applied as Merging).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
-    // Stamp the version with the term and index of the log entry that wrote it. If that entry was compacted away, its
-    // term is unknown, so use the term of the first remaining entry.
+    // The stamp is the term and index of the entry that wrote it. If compacted, use the first remaining entry's term.
     const seen = replaced.get(version.key) ?? null;
     const left = {
       ...version,

@@ -29,10 +29,7 @@ export interface JoiningConfig extends RaftConfig {
 export interface JoiningState extends RaftState {
   readonly brings: readonly HeldVersion[];
   readonly since: Micros;
-  /**
-   * When a service switches to Raft, each replica sends its existing data to the leader. This records the term and time
-   * of this replica's latest such attempt.
-   */
+  /** The term and time of this replica's last attempt to send its existing data to the leader after a switch to Raft. */
   told: { readonly term: number; readonly at: Micros };
   /** When this replica became leader; null if it is not the leader. */
   leadsSince: Micros | null;

@@ -15,10 +15,7 @@ import type { LeaderState, RaftState, RaftTypes } from './state.ts';
 
 type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'whenStale'>;
 
-/**
- * What the leader remembers of the clock readings that one follower has sent it. They are used to bound how stale that
- * follower's local reads can be.
- */
+/** The leader's record of one follower's clock readings, used to bound how stale that follower's local reads can be. */
 interface FollowerClock {
   /**
    * A clock time that the follower reported, and when the leader received it. The leader may use it to bound the
@@ -93,8 +90,7 @@ export function createLocalReadsRaft(
     out: Out<RaftTypes>,
   ): Out<RaftTypes> {
     const completed = (reply: Reply): Reply => {
-      // Add the log position and the data's age only to replies that this replica produced. Refusals, and replies
-      // relayed from another replica, are returned unchanged.
+      // Add the log position and data age only to this replica's own replies, not to refusals or relayed replies.
       if (reply.answeredBy[0] !== state.self) return reply;
       const isRead = reply.outcome === 'ok' && reply.seen && reply.data === undefined;
       return {

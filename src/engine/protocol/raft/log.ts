@@ -12,10 +12,7 @@ export type RaftEntry =
       readonly members: readonly ReplicaId[];
       /** The new voters during joint consensus (§6). */
       readonly next?: readonly ReplicaId[];
-      /**
-       * The sequence number of the operator's request that caused this membership change. Absent if no request caused
-       * it.
-       */
+      /** The sequence number of the operator's request that caused this membership change, if any. */
       readonly order?: number;
     }
   | { readonly term: number; readonly kind: 'no-op' }

@@ -94,8 +94,7 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Do nothing if the requested membership (`wanted`) is older than the log's or already in effect. Do not clear
-  // `wanted`, because this leader's view may be stale.
+  // Skip if `wanted` is older than the log's membership or is in effect. Keep it, as this leader may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // A leader must commit an entry in its own term before changing voters (fixes the bug in dissertation 4.1).
   const ownTerm = termAt(state.log, commitIndex) === state.term;

@@ -36,10 +36,7 @@ export interface Merging {
   /** The replicas that have submitted their pre-switch versions. */
   brought: readonly ReplicaId[];
   open: boolean;
-  /**
-   * For each key, the newest version that any replica held before the switch to Raft. For a CRDT key, it is the merge
-   * of all the replicas' versions.
-   */
+  /** Each key's newest version on any replica before the switch to Raft; for a CRDT, the merge of all its versions. */
   readonly merged: Map<Key, HeldVersion>;
 }
 
@@ -53,7 +50,10 @@ export const isMerge = (request: Request): request is MergeRequest => 'merge' in
 /** True if `a` wins over `b` under last-write-wins, the rule that the service used before it switched to Raft. */
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
-/** Wraps `machine` to start from the replicas' pre-switch data, once a majority of `voters` has submitted it. */
+/**
+ * Wraps `machine` to start from the data that replicas held before the switch to Raft, once a majority of `voters` has
+ * submitted it.
+ */
 export function createMerging<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],

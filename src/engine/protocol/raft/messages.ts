@@ -69,23 +69,17 @@ type RaftPayload =
   | { readonly kind: 'request-vote-reply'; readonly term: number; readonly granted: boolean }
   | {
       readonly kind: 'pre-vote';
-      /** The term that the sender would start. Receivers do not adopt it. */
+      /** In a pre-vote: the term that the sender would start. Receivers do not adopt it. */
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /**
-       * 0 for a real pre-vote. A positive value numbers a probe, which is a pre-vote message sent only to count how
-       * many peers are reachable.
-       */
+      /** 0 for a real pre-vote. Otherwise the number of a probe, a pre-vote sent only to count the reachable peers. */
       readonly round: number;
       readonly serves: OperationId;
     }
   | {
       readonly kind: 'pre-vote-reply';
-      /**
-       * In a pre-vote reply: the term that the candidate asked for if the pre-vote is granted, and otherwise the
-       * voter's own term.
-       */
+      /** In a pre-vote reply: the term that the candidate asked for if granted, otherwise the voter's own term. */
       readonly term: number;
       readonly granted: boolean;
       readonly round: number;
@@ -98,7 +92,7 @@ type RaftPayload =
       readonly prevLogTerm: number;
       readonly entries: readonly RaftEntry[];
       readonly leaderCommit: number;
-      /** The leader's heartbeat round, identified by its clock time at the start of the round. */
+      /** The leader's heartbeat round, identified by the leader's clock time at the start of the round. */
       readonly round: number;
       readonly mark?: FreshnessMark;
       readonly serves: OperationId;
@@ -115,10 +109,7 @@ type RaftPayload =
         /** First index of the conflicting term, or one past the end of the log. */
         readonly conflictIndex: number;
       };
-      /**
-       * True if the AppendEntries request being answered carried entries. The reply is then classified as replication
-       * traffic instead of a heartbeat.
-       */
+      /** True if the AppendEntries being answered carried entries, so this reply counts as replication, not heartbeat. */
       readonly copied: boolean;
       /** The sender's monotonic time, included if reads report a staleness bound (local-reads.ts). */
       readonly time?: Micros;
@@ -172,7 +163,7 @@ export type RaftNote =
       readonly kind: 'became-leader';
       readonly term: number;
       readonly votes: number;
-      /** Number of voters, if some replicas are non-voters. */
+      /** In a `became-leader` event: the total number of voters. Set only if some replicas are non-voters. */
       readonly of?: number;
     }
   | {
@@ -199,7 +190,7 @@ export type RaftNote =
   | { readonly kind: 'transfer'; readonly step: 'began' | 'aborted'; readonly to: ReplicaId }
   /** This replica forced a takeover: it committed its own log up to `index` and made `members` the voters. */
   | { readonly kind: 'took-over'; readonly index: number; readonly members: readonly ReplicaId[] }
-  /** After another replica's forced takeover, this replica replaced its state with a snapshot from that later epoch. */
+  /** This replica replaced its state with a snapshot that was taken after another replica's forced takeover. */
   | { readonly kind: 'rejoined'; readonly from: ReplicaId; readonly index: number }
   | { readonly kind: 'committed'; readonly index: number }
   | {

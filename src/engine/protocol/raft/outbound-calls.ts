@@ -5,7 +5,7 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: Call;
-  /** The key that made this call to another service, such as a key that holds multi-step payments. */
+  /** The key whose state machine made this call to another service, such as a key that runs multi-step payments. */
   readonly by: Key;
   readonly since: Micros;
   readonly attempts: number;
@@ -19,10 +19,7 @@ export interface OutboundCall {
 }
 export type OutboundCalls = Map<OperationId, OutboundCall>;
 
-/**
- * How long to wait before trying another replica after one refuses a call. Without a delay, the call would be retried
- * in a tight loop when every replica refuses.
- */
+/** Delay before trying another replica after one refuses a call. It prevents a tight retry loop when all refuse. */
 const RETRY_AFTER_REFUSAL: Micros = 100_000;
 const ANSWERS: readonly Returned[] = ['yes', 'no', 'silent'];
 
@@ -79,8 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment has moved to a new stage that makes the same call. Restart the call's backoff and timeout, but keep
-      // its count of attempts.
+      // The payment's new stage makes the same call. Restart its backoff and timeout, but keep its attempt count.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -106,8 +102,7 @@ export function retryCallSoon(
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // Sending the call increased its backoff count (`pauses`). Take that back, because a refusal should not lengthen the
-  // backoff. The count never goes below 0.
+  // Undo the increase of `pauses` made when the call was sent, because a refusal should not lengthen the backoff.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,

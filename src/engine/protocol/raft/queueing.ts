@@ -19,7 +19,10 @@ import type { RaftState, RaftTypes } from './state.ts';
 interface Open {
   readonly request: Request;
   readonly until: Micros;
-  /** Set while the request waits in the queue: Raft's refusal, and the term and leader at that time. */
+  /**
+   * Set while the request is queued because Raft refused it. It holds that refusal, and the term and leader at the
+   * time.
+   */
   readonly queued?: {
     readonly reply: Reply;
     readonly term: number;
@@ -38,10 +41,7 @@ function armTimer({ open }: QueueingState, now: Micros, out: Out<RaftTypes>): vo
   if (next < Infinity) out.setTimer('request', wait, wait);
 }
 
-/**
- * Wraps `out`, through which Raft sends its replies. A request that Raft would refuse for lack of a leader is queued
- * instead, until its deadline.
- */
+/** Wraps `out` so that a request that Raft would refuse for lack of a leader is queued until its deadline instead. */
 function queueing(state: QueueingState, now: Micros, out: Out<RaftTypes>): Out<RaftTypes> {
   const hasTime = (id: OperationId): boolean => now < (state.open.get(id)?.until ?? now);
   return {

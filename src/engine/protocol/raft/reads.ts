@@ -16,8 +16,7 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // `isPaced` marks a learner that receives log entries only at intervals. It would have to wait for the next batch to
-  // serve a read itself, so the leader answers the read instead.
+  // The leader answers for a learner that gets log entries only at intervals, which would otherwise have to wait.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).
@@ -45,7 +44,7 @@ export function beginRead(
 
 export function advanceReads(state: RaftState, lead: LeaderState, context: RaftContext): void {
   if (lead.reads.length === 0) return;
-  // Until its no-op commits a new leader does not know which entries are committed.
+  // Until its no-op entry commits, a new leader does not know which entries are committed.
   const knowsCommitted =
     termAt(state.log, state.commitIndex) === state.term ||
     context.config.bug === 'read-index-before-noop';

@@ -23,10 +23,7 @@ import type { RaftState, RaftTypes } from './state.ts';
 import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/**
- * The number of elections assumed when estimating how long Raft needs to converge. The chance that this many fail in a
- * row is one in a million.
- */
+/** The elections assumed when estimating Raft's convergence time. This many fail in a row only once in a million. */
 const ELECTIONS = 8;
 
 const registersFor = ({ initial, kindOf, hosts }: ProtocolSetup, since: Micros) =>

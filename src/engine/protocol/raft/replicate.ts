@@ -36,8 +36,7 @@ export function sendAppend(
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  // If the entries that the receiver needs are compacted, send a heartbeat that refers to entry 0, which every log
-  // matches.
+  // If the entries that the receiver needs are compacted, send a heartbeat at index 0, which every log matches.
   const prevLogIndex = isCompacted ? 0 : progress.next - 1;
   const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
   const entries = keepsUp
@@ -166,7 +165,7 @@ function countFrom(
   return count;
 }
 
-/** Records the newest round acknowledged by a majority, and restarts the CheckQuorum timer. */
+/** Records the newest heartbeat round that a majority has acknowledged, and restarts the CheckQuorum timer. */
 export function confirmRounds(state: RaftState, lead: LeaderState, context: RaftContext): void {
   const { config, now, out } = context;
   const round = reachedByMajority(state, lead, context, ackedOf, lead.confirmed);
@@ -176,8 +175,7 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   // The leader must step down `limit` after it sent the last acknowledged heartbeat (at time `round`). Counting from
   // the acknowledgement instead would let network delay extend its leadership.
   const limit = config.electionTimeoutMax;
-  // Cap the time until the leader steps down at `2 * limit`. Otherwise a clock that was set back would make `round -
-  // now` large and prolong the leadership.
+  // Cap the time until the leader steps down at `2 * limit`, so that a clock set back cannot prolong its leadership.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }

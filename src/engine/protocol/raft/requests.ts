@@ -93,7 +93,10 @@ function noteGathering(state: RaftState, { out }: RaftContext): void {
   out.note({ kind: 'gathering', ...probeResult(state) });
 }
 
-/** Counts a probe reply. Whether granted or not, it shows that the sender is reachable. */
+/**
+ * Counts a reply to a pre-vote that was sent only to probe reachability. Even a refusal shows that the sender is
+ * reachable.
+ */
 export function onProbeReply(
   state: RaftState,
   context: RaftContext,
@@ -105,10 +108,7 @@ export function onProbeReply(
   noteGathering(state, context);
 }
 
-/**
- * Refuses the requests that have waited too long for a leader. They were never forwarded, so they definitely
- * failed.
- */
+/** Refuses requests that have waited too long for a leader. They were never forwarded, so they definitely failed. */
 export function onGatherTimeout(state: RaftState, { config, now, out }: RaftContext): void {
   let next = Infinity;
   for (const [id, { until }] of state.held) {

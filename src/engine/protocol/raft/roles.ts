@@ -58,10 +58,7 @@ export function loseLeader(state: RaftState, context: RaftContext): void {
   abandonForwarded(state, context, null);
 }
 
-/**
- * Makes the leader a follower. Pending reads fail; appended writes become unknown, since the next leader may
- * commit them.
- */
+/** Makes the leader a follower. Pending reads fail. Appended writes become unknown, as a new leader may commit them. */
 export function stepDown(
   state: RaftState,
   lead: LeaderState,

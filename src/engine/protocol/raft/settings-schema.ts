@@ -27,10 +27,7 @@ export interface RaftScenarioSettings {
   diskStallsLeader?: boolean;
   /** How long a request waits for a leader, unless its client gives up first. 0 disables waiting. */
   requestTimeout?: Micros;
-  /**
-   * How long the replicas have already gone without hearing from a leader when the run starts. One value is drawn per
-   * run, for all replicas. Default: 0.
-   */
+  /** How long all replicas have gone without hearing from a leader at the start. Drawn once per run. Default: 0. */
   elapsed?: LatencySpec;
   /** Each replica's persistent state at time 0, by host. Default: empty. */
   start?: Record<string, RaftStart>;
@@ -46,10 +43,7 @@ export interface RaftScenarioSettings {
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
   /** With local reads: if true, replies include an upper bound on their staleness. */
   age?: boolean;
-  /**
-   * Applies when `reads` is 'local': a replica answers a read only if its data is at most this old. Setting this also
-   * turns on `age`, which reports staleness in replies.
-   */
+  /** With local reads: the maximum age of data from which a replica answers. Also turns on `age` (staleness reports). */
   maxAge?: Micros;
   /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
@@ -63,12 +57,12 @@ export interface RaftScenarioSettings {
   members?: string[];
   /** How voters are changed: all at once by joint consensus, or one at a time. */
   membership?: 'joint' | 'single-server';
-  /**
-   * Circuit breaker: once `after` calls in a row to another service have timed out, requests that need that service are
-   * refused for the duration `pause`.
-   */
+  /** Circuit breaker: after `after` timeouts in a row from a service, requests that need it are refused for `pause`. */
   breaker?: { after: number; pause: Micros };
-  /** By called service: how many requests that need it are admitted per second. */
+  /**
+   * Rate limits, keyed by the name of a service that this one calls: how many requests that need that service are
+   * admitted per second.
+   */
   limits?: Record<string, number>;
   /** For a bank: the debits and credits it accepts per second, beyond which it declines. Absent means unlimited. */
   capacity?: number;
@@ -78,15 +72,9 @@ export interface RaftScenarioSettings {
 export interface RaftStart {
   /** The replica's initial term. Defaults to the last log entry's term, and must not be lower. */
   term?: number;
-  /**
-   * The replica's initial Raft log, given as the term of each entry from index 1 on. All entries are no-ops. The terms
-   * must not decrease.
-   */
+  /** The term of each entry in the replica's initial log, from index 1. All are no-ops, and terms must not decrease. */
   log?: number[];
-  /**
-   * How long this replica's election timer has already been running when the run starts. It is added to the `elapsed`
-   * setting of the whole service.
-   */
+  /** How long this replica's election timer has already run at the start. It is added to the service's `elapsed`. */
   elapsed?: Micros;
 }
 

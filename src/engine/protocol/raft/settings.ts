@@ -20,19 +20,13 @@ export interface RaftSettings {
   checkQuorum?: boolean;
   /** How long a replica without a leader probes its peers before it replies `no-leader`. */
   gather?: Micros;
-  /**
-   * If this and `checkQuorum` are both on, a replica ignores vote requests while it is hearing from its leader (Raft
-   * dissertation 4.2.3).
-   */
+  /** With `checkQuorum` also on, a replica ignores vote requests while it hears from its leader (dissertation 4.2.3). */
   stickyLeader?: boolean;
-  /**
-   * If true, a leader sends no messages while it waits for an fsync that has already lasted longer than one heartbeat
-   * interval.
-   */
+  /** If true, a leader sends no messages while it waits for an fsync that has outlasted a heartbeat interval. */
   diskStallsLeader?: boolean;
   /** How long a request waits for a leader before it is refused (queueing.ts). */
   requestTimeout?: Micros;
-  /** Compacts the older half of the log once it holds this many applied entries. */
+  /** Once the log holds this many applied entries, the replica compacts its older half. */
   snapshotAfter?: number;
   reads?: Reads;
   /** The clock drift that leases tolerate, in microseconds per second. */
@@ -49,10 +43,7 @@ export interface RaftInitialState {
   readonly term: number;
   /** Terms of the entries from index 1 on. Non-decreasing, and none above `term`. */
   readonly log: readonly number[];
-  /**
-   * How long the election timer has already been running when the replica first starts. Its first election timeout
-   * comes that much sooner.
-   */
+  /** Time already elapsed on the election timer at the replica's first start, so it times out that much sooner. */
   readonly elapsed: Micros;
 }
 
@@ -70,17 +61,11 @@ export interface RaftConfig {
   readonly gather: Micros;
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
-  /**
-   * How long a request waits for a leader to be elected. If 0, it is refused as soon as the replica has probed its
-   * peers, which takes the time `gather`.
-   */
+  /** How long a request waits for a leader. If 0, it is refused once the peers have been probed, after `gather`. */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
   readonly reads: Reads;
-  /**
-   * The leader's lease: how long no other leader can be elected after a majority has acknowledged a round of
-   * heartbeats. 0 disables leases.
-   */
+  /** How long no other leader can be elected after a majority acknowledges a heartbeat round. 0 disables leases. */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
   /** By replica: the interval at which log entries are sent to it while it is a learner; 0 means immediately. */

@@ -137,8 +137,7 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Mark the reply as a refusal if the snapshot is from an old term. Otherwise, if its sender has since been
-    // re-elected, it could mistake this reply for a success.
+    // Refuse a snapshot from an old term, or its sender, if since re-elected, could take this reply for a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

@@ -36,10 +36,7 @@ export interface ReplicationProgress {
   probing: boolean;
   /** The newest heartbeat round that this follower has acknowledged. */
   acked: Round;
-  /**
-   * Set for a learner that is sent the log only at intervals. `upTo` is the last index that it may be sent now, and
-   * `nextAt` is when the next interval begins.
-   */
+  /** Set for a learner that gets the log in batches. It may be sent entries up to index `upTo` until time `nextAt`. */
   pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
 }
 
@@ -60,7 +57,10 @@ export interface PendingRead {
   readonly request: Request;
   /** The follower that forwarded the read, or the leader itself. */
   readonly origin: ReplicaId;
-  /** -1 until the leader has committed an entry of its own term. */
+  /**
+   * The commit index that must be applied before the read is served. It is -1 until the leader has committed an entry
+   * of its own term.
+   */
   readonly readIndex: number;
   readonly round: Round;
 }
@@ -97,12 +97,9 @@ export interface HeldRequest {
 export interface ForwardedRequest {
   readonly request: Request;
   readonly to: ReplicaId;
-  /** For a follower read: the index to apply before serving it (dissertation 6.4). */
+  /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */
   readonly readIndex?: number;
-  /**
-   * Set if leadership is being transferred. The replica then keeps waiting for the old leader to answer this forwarded
-   * request, even after the leader has changed.
-   */
+  /** Set during a leadership transfer: the replica keeps waiting for the old leader's answer after the leader changes. */
   readonly outlastsLeader?: true;
 }
 
@@ -112,10 +109,7 @@ export interface RaftState {
   readonly members: readonly ReplicaId[];
   /** The latest configuration in the log, committed or not (dissertation 4.1). */
   configuration: Configuration;
-  /**
-   * The cluster membership as of the last snapshot. The replica falls back to it if later membership entries are
-   * truncated from its log.
-   */
+  /** The membership as of the last snapshot. It applies again if later membership entries are truncated from the log. */
   settled: Configuration;
   /** The operator's latest membership request. Not persisted. */
   wanted: MembershipRequest | null;
@@ -123,10 +117,7 @@ export interface RaftState {
   epoch: number;
   /** True during the delay between a forced takeover and this replica becoming leader. */
   opening: boolean;
-  /**
-   * For each replica that missed the latest forced takeover of leadership, the time at which it was last sent a
-   * snapshot.
-   */
+  /** For each replica that missed the latest forced leadership takeover, when it was last sent a snapshot. */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
   /** The operation ids of the log entries that the last snapshot replaced. */
   compacted: Snapshot['operations'];
@@ -149,7 +140,7 @@ export interface RaftState {
   // Requests from this replica's own clients that are waiting for a leader.
   readonly held: Map<OperationId, HeldRequest>;
   readonly forwarded: Map<OperationId, ForwardedRequest>;
-  /** The latest reachability probe, and the replicas that have replied. */
+  /** This replica's latest probe of which peers it can reach, and the peers that have replied. */
   asking: { readonly round: number; readonly at: Micros; readonly answers: Set<ReplicaId> };
 }
 
@@ -220,10 +211,7 @@ export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: 
   return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= last);
 }
 
-/**
- * Returns the sequence number for a new request to change the cluster's membership. It is higher than that of every
- * such request that this replica knows of.
- */
+/** The sequence number for a new membership change request, higher than any that this replica knows of. */
 export const nextOrder = ({ configuration, wanted }: RaftState): number =>
   Math.max(configuration.order, wanted?.order ?? 0) + 1;
 

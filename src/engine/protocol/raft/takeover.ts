@@ -27,10 +27,7 @@ import { abortTransfer } from './transfer.ts';
 type Takeover = Extract<Input<RaftTypes>, { kind: 'takeover' }>;
 type InstallSnapshot = Extract<RaftMessage, { kind: 'install-snapshot' }>;
 
-/**
- * Wraps `out` so that each outgoing message carries the sender's epoch, the number that identifies the latest forced
- * takeover. Messages are unchanged if there has been no takeover.
- */
+/** Wraps `out` so that each message carries the sender's epoch, which identifies the latest forced takeover, if any. */
 export function withEpoch(
   state: RaftState,
   input: Input<RaftTypes>,
@@ -82,8 +79,7 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
     order: Math.max(order, state.configuration.order),
   } as const;
   appendEntry(log, entry);
-  // Persist the entry before applying the log below. Applying it answers the waiting writes, and those replies must not
-  // be sent until the disk has synced.
+  // Persist the entry first: applying the log answers the waiting writes, and those replies must wait for the sync.
   out.persist({ kind: 'entries', from: lastIndex(log), entries: [entry] });
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
@@ -141,10 +137,7 @@ function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   out.send(to, { ...snapshotMessage(state, context, snapshot, 0), invitation: true });
 }
 
-/**
- * Handles a message whose sender is in a different epoch. Each forced takeover starts a new epoch. Returns false if the
- * message should instead be processed by ordinary Raft.
- */
+/** Handles a message from another epoch (each forced takeover starts one). Returns false to leave it to ordinary Raft. */
 export function crossesEpochs(
   state: RaftState,
   context: RaftContext,

@@ -1,7 +1,4 @@
-/**
- * A token bucket that holds one second's worth of tokens, stored as the time at which it is full again (the
- * generic cell rate algorithm, ITU-T I.371).
- */
+/** A token bucket for one second's worth of tokens, stored as the time at which it is full again (GCRA, ITU-T I.371). */
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 
@@ -17,7 +14,7 @@ export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micro
 export type Buckets = ReadonlyMap<string, Micros>;
 export const FULL: Buckets = new Map();
 
-/** Takes a token for each needed service. Returns the new buckets, or null if any is empty. */
+/** Takes a token from the bucket of each needed service. Returns the new buckets, or null if any is empty. */
 export function takeTokens(
   buckets: Buckets,
   needs: readonly string[],

@@ -36,8 +36,7 @@ export function abortTransfer(state: RaftState, lead: LeaderState, context: Raft
   const { to } = lead.transfer;
   lead.transfer = null;
   context.out.note({ kind: 'transfer', step: 'aborted', to });
-  // Serve the client requests that were queued during the transfer. `learnLeader` releases them, but only if `leader`
-  // changes, so clear it first.
+  // Serve the requests queued during the transfer. `learnLeader` does so only if `leader` changes, so clear it.
   state.leader = null;
   learnLeader(state, context, state.self);
 }

@@ -13,8 +13,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     },
   },
   {
-    // etcd v3_server.go, linearizableReadLoop: any member gets the read index, waits to apply it, then reads
-    // locally.
+    // As in etcd (v3_server.go, linearizableReadLoop), any member gets the read index, applies up to it, then reads.
     id: 'reads',
     modes: ['cp'],
     whose: 'etcd',
@@ -22,8 +21,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { reads: 'follower' } },
   },
   {
-    // Follows etcd's default `--snapshot-count` of 10,000 in v3.6. Up to v3.5 the default was 100,000
-    // (etcd.io/docs/v3.6/op-guide/configuration).
+    // etcd's default `--snapshot-count`: 10,000 in v3.6, 100,000 before (etcd.io/docs/v3.6/op-guide/configuration).
     id: 'snapshots',
     modes: ['cp'],
     whose: 'etcd',
@@ -39,8 +37,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { requestTimeout: 7_000_000 } },
   },
   {
-    // With CheckQuorum on, etcd ignores vote requests while it has recently heard from a leader (`inLease` in `Step`,
-    // raft.go).
+    // With CheckQuorum, etcd ignores vote requests if it recently heard from a leader (`inLease` in `Step`, raft.go).
     id: 'votes',
     modes: ['cp'],
     whose: 'etcd',

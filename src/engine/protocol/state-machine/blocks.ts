@@ -39,7 +39,7 @@ export function addToMempool(mempool: Map<OperationId, Request>, request: Reques
 
 export type Wallets = StateMachine<RegisterMachineState>;
 
-/** The wallets after `block` and all its ancestors. */
+/** The state of the wallets after applying `block` and all its ancestors. */
 export interface Applied {
   readonly block: LedgerBlock;
   readonly wallets: RegisterMachineState;
@@ -110,10 +110,7 @@ export function walletsView<T extends ProtocolTypes>(
 
 export const allReplicas = ({ hosts }: ProtocolSetup): readonly ReplicaId[] => [...hosts.keys()];
 
-/**
- * Returns a validation failure unless every key is a wallet. Other data types need features that the blockchain
- * protocols lack.
- */
+/** Fails validation unless every key is a wallet. Other data types need features that the blockchains lack. */
 export function checkWalletsOnly(
   { initial, kindOf }: ProtocolSetup,
   service: string,

@@ -15,10 +15,7 @@ export interface Pending extends Reply {
 }
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
-/**
- * Looks up the outcome of operation `id` in the key's state, which `reply` carries, and returns `reply` with that
- * outcome. Null if the state has no outcome for it yet.
- */
+/** Returns `reply` with the outcome of operation `id`, found in the key's state that it carries. Null if none yet. */
 export function recordedReply(
   kindOf: KindOf,
   reply: Reply,

@@ -1,7 +1,4 @@
-/**
- * The register state machine: a key-value map with read, write, update and compare-and-set. It knows nothing of
- * logs or replicas.
- */
+/** The register state machine: a key-value map with read, write, update and cas. It is unaware of logs and replicas. */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
 import { INITIAL, isBare } from '../../model.ts';
@@ -112,10 +109,7 @@ const RECENT = 128;
 const isSame = (a: Value, b: Value): boolean =>
   a === b || (a.id === b.id && a.data === b.data && a.is === b.is && a.mark === b.mark);
 
-/**
- * An `apply` that caches recent results. All replicas apply the same entry to the same value at about the same
- * time, so they can share the immutable result.
- */
+/** An `apply` that caches recent results, since all replicas apply the same entry to the same value at similar times. */
 function cachedApply(
   kindOf: KindOf,
   writer: ReplicaId,

@@ -11,10 +11,7 @@ import type { TendermintConfig, TendermintOut, TendermintState } from './state.t
 interface Equivocation {
   /** The proposals to send to replica `to` instead of the real one. */
   proposals(state: TendermintState, real: BlockProposal, to: ReplicaId): BlockProposal[];
-  /**
-   * Returns the votes that a Byzantine replica sends back to a correct replica after receiving that replica's vote
-   * (`heard`).
-   */
+  /** Returns the votes that a Byzantine replica sends back to the correct replica whose vote it `heard`. */
   votes(state: TendermintState, heard: Vote): Vote[];
 }
 
@@ -58,7 +55,10 @@ function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[]
   ];
 }
 
-/** Sends each replica a random selection of two forged proposals, and random votes. */
+/**
+ * A Byzantine strategy that draws two forged proposals, sends each replica one, both or neither at random, and votes
+ * randomly.
+ */
 const random: Equivocation = {
   proposals(state, real, to) {
     const { height, round } = real;

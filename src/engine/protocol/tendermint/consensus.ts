@@ -203,10 +203,7 @@ const uponLaterRound: Rule = (state, out) => {
   return later !== undefined && startRound(state, later.round, out);
 };
 
-/**
- * The Tendermint paper allows its rules to fire in any order. Here the rules that set timeouts come last, so that no
- * timeout is set for a phase that has already finished.
- */
+/** The paper lets the rules fire in any order. Those that set timeouts go last, so no finished phase gets a timeout. */
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,
   uponWork,
@@ -250,10 +247,7 @@ export function onTimeout(
   if (timer === 'precommit') startRound(state, state.round + 1, out);
 }
 
-/**
- * Stores a consensus message if it is for the current block height, or for round 0 of the next height. Duplicates and
- * invalid proposals are ignored.
- */
+/** Stores a message for the current block height or round 0 of the next. Ignores duplicates and invalid proposals. */
 export function logMessage(state: TendermintState, message: Signed): void {
   const { kind, by, height, round } = message;
   const ahead = height - heightOf(state);

@@ -47,7 +47,7 @@ export type TendermintNote =
   | (InRound & { readonly kind: 'block-proposed'; readonly requests: number })
   | (InRound & { readonly kind: 'block-locked'; readonly votes: number })
   | (InRound & { readonly kind: 'block-decided'; readonly votes: number })
-  /** Event: the previous round ended without a decision, so the replica started this one. */
+  /** The previous round ended without a decision, so the replica started this one. */
   | (InRound & { readonly kind: 'block-next-round' })
   /** A Byzantine proposer sent conflicting blocks to different replicas. */
   | (InRound & { readonly kind: 'block-equivocated' });

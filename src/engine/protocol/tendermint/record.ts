@@ -145,8 +145,7 @@ export const tendermint = {
     perHeartbeat: n * (n - 1) * 2 * n,
     perRequest: 2 * n + 2 * n * n,
   }),
-  // Replicas converge within two heartbeat intervals: a lagging replica reports its block height in its next heartbeat,
-  // and gets all missing blocks in one reply.
+  // Two heartbeats suffice to converge: a lagging replica reports its height in one, then gets all missing blocks.
   settles: (setup) => 2 * settingsIn(setup).heartbeat,
   leave: ({ state }) => writtenVersions(protocol.versions(state as TendermintState)),
 } satisfies ProtocolRecord<TendermintSettings>;

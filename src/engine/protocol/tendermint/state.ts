@@ -24,10 +24,7 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /**
-   * The replicas that behave in a Byzantine way. A correct replica does not consult this list to find out which of its
-   * peers are faulty.
-   */
+  /** The replicas that behave in a Byzantine way. Correct replicas do not use this list to identify faulty peers. */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
   /** Seed for the `random` equivocation strategy. */
@@ -68,12 +65,9 @@ export interface TendermintState extends Consensus, Applied {
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
   readonly asked: Set<OperationId>;
-  /**
-   * Messages that this replica has sent to itself and not yet received. Even these are delayed, because they wait for a
-   * disk sync and then in the host's input queue.
-   */
+  /** Messages from this replica to itself that are still waiting for a disk sync or in the host's input queue. */
   pending: readonly Signed[];
-  /** Messages of the next height's first round, from replicas that decided sooner. */
+  /** Messages for the first round of the next block height, sent by replicas that decided the current block sooner. */
   early: readonly Signed[];
   /** The timeouts already scheduled this round, so each is set once (the paper's "for the first time"). */
   scheduled: readonly TendermintTimer[];

@@ -22,7 +22,7 @@ const CITIES: readonly City[] = [
   { id: 'delhi', lon: 77.209, lat: 28.6139 },
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716 },
 ];
-/** Rack positions relative to the hub, in degrees, spaced to be distinguishable on the map. */
+/** Rack positions relative to their city's network hub, in degrees, spaced to be distinguishable on the map. */
 const RACK_OFFSETS = [
   { lon: -0.35, lat: 0.3 },
   { lon: 0.35, lat: 0.3 },
@@ -111,8 +111,7 @@ export const india: Scenario = {
       switchable: true,
       hosts: INDIA_HOSTS,
       initial: { wallet: 600 },
-      // Rerouting around a cut link delays a heartbeat by about 320 ms. The election timeout is longer than that, so
-      // such a cut triggers no election.
+      // The election timeout exceeds the 320 ms or so by which rerouting around a cut link delays a heartbeat.
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800) },
       dynamo: { perRegion: 3 },
     },

@@ -113,16 +113,14 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('first-answer-wins', 'quorum-reads-are-fresh', QUORUMS),
   dynamo('time-out-called-refusal', 'refused-had-no-effect', {
-    // The coordinator's write timeout is shorter than the client's deadline, so that clients are still waiting when the
-    // coordinator reports a timeout.
+    // The write timeout is shorter than the client's deadline, so clients are still waiting when it is reported.
     dynamo: { writeTimeout: SECOND / 5 },
     weather: { loss: 20, cut: 30 },
     retries: 0,
     retryAfter: 0,
   }),
   dynamo('repair-not-awaited', 'reads-never-go-back', {
-    // Turn off anti-entropy and hinted handoff, so that read repair is the only way for a replica to catch up. A short
-    // `pace` sends many requests.
+    // Turn off anti-entropy and hinted handoff, so that read repair is the only way for a replica to catch up.
     dynamo: { antiEntropyInterval: 0, hintedHandoff: false },
     service: { ...QUORUMS.service, readRepair: 'blocking' },
     weather: { ...CALM, loss: 60, block: 30 },
@@ -153,8 +151,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,
-    // The injected bug omits the proposer's id from Paxos ballots, which are derived from the clock. Add clock skew, so
-    // that two proposers sometimes pick the same ballot.
+    // This bug omits the proposer's id from clock-based Paxos ballots. Clock skew makes some ballots collide.
     weather: { ...CALM, skew: 10 },
   }),
   dynamo('accepted-value-ignored', 'serial-is-linearizable', SERIAL),

@@ -69,7 +69,7 @@ function replacedWhatTheySaw({ simulation }: SwarmObservation): boolean {
   });
 }
 
-/** The distinct stamps that coordinators assigned to each version, sorted. */
+/** For each version, the distinct timestamps that coordinators assigned to it, sorted. */
 function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, readonly Stamp[]> {
   const dates = new Map<VersionId, readonly Stamp[]>();
   for (const { journal } of replicas) {
@@ -84,10 +84,7 @@ function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, reado
   return dates;
 }
 
-/**
- * True if every write took effect with only one timestamp. A retry that was applied again would give the same write a
- * second timestamp.
- */
+/** True if every write took effect with only one timestamp. A retry that was applied again would add a second one. */
 const tookEffectOnce = ({ simulation }: SwarmObservation): boolean =>
   [...stampsByVersion(simulation).values()].every(({ length }) => length === 1);
 
@@ -104,8 +101,7 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
     }
-    // A retried write can give one version several timestamps. Compare this read by the newest of them, so that it is
-    // not wrongly reported as going back in time.
+    // A retry can give a version several timestamps. Use the newest, so that the read does not seem to go back.
     const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
     return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
   });
@@ -131,8 +127,7 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
         if (compareStamps(date, newest.get(before.key) ?? FIRST_STAMP) > 0)
           newest.set(before.key, date);
       }
-      // Retries can give one version several timestamps. Use the newest for the version that was read, so that the read
-      // is not wrongly reported as too stale.
+      // Retries can give the version that was read several timestamps. Use the newest, to avoid a false violation.
       const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
       return compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) >= 0;
     });
@@ -226,8 +221,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: neverWentBack,
   }),
   safety('changes-replace-what-they-saw', {
-    // This property holds even under clock skew, because a coordinator gives a write a higher timestamp than that of
-    // the version that it read.
+    // This holds even under clock skew, since a coordinator gives a write a higher timestamp than the version read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
@@ -248,8 +242,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Check this property only when retries are sure to be deduplicated. Without Paxos, that requires every retry to
-    // reach the same coordinator, and that no host crashes.
+    // Applies only if retries are deduplicated: by Paxos, or by always reaching one coordinator with no crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

@@ -4,10 +4,7 @@ import type { ClientSettings, Scenario } from '../../scenario/types.ts';
 import type { Dice } from '../dice.ts';
 
 const MS = 1000;
-/**
- * The clients' deadline. It is long enough for a client to lose a Paxos round to each other client in turn, even on the
- * slowest network.
- */
+/** The clients' deadline: long enough to lose a Paxos round to each other client in turn on the slowest network. */
 const PATIENCE: Micros = 4500 * MS;
 /** An initial balance low enough that some payments are declined. */
 const LOW_BALANCE = 60;
@@ -33,10 +30,7 @@ function withRemoteRegion(scenario: Scenario): Scenario {
   };
 }
 
-/**
- * Makes the clients contend for a few keys until `repairedAt`. To check liveness, adds clients with a long deadline
- * that start at `recoveredAt`.
- */
+/** Makes clients contend for a few keys until `repairedAt`. From `recoveredAt`, long-deadline clients check liveness. */
 export function withContention(
   scenario: Scenario,
   dice: Dice,
@@ -47,8 +41,7 @@ export function withContention(
   const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
   const isPoor = dice.chance(30);
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
-    // When balances are low (`isPoor`), the first client deposits money. If a bug runs a declined payment a second
-    // time, the deposits let it succeed, which makes the bug detectable.
+    // With low balances, one client deposits, so that a declined payment that a bug reruns can succeed and be caught.
     const deposits = isPoor && index === 0 && client.workload!.blind !== true;
     const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
     const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };

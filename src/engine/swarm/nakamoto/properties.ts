@@ -38,10 +38,7 @@ export function observeNakamoto(
   };
 }
 
-/**
- * Replicas' chains may differ in this many of their newest blocks. Without faults, the probability of a deeper fork is
- * below one in a million.
- */
+/** Chains may differ in this many newest blocks. Without faults, a deeper fork has a chance below one in a million. */
 const UNSETTLED = 8;
 
 const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {

@@ -18,10 +18,7 @@ const raft = (name: RaftBug, promise: string, aim: BugProfileOverrides = {}): Bu
   },
 });
 
-/**
- * The starting logs for Figure 8 of the Raft paper. Host `place-1` has 900 unreplicated entries from term 2. Host
- * `place-3` has a conflicting entry from the newer term 3.
- */
+/** Initial logs for the Raft paper's Figure 8: 900 unreplicated entries of term 2 conflict with one entry of term 3. */
 const FIGURE_8: RaftScenarioSettings = {
   preVote: false,
   checkQuorum: false,
@@ -43,15 +40,13 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { ...CALM, cut: 30, crash: 30 },
   }),
   raft('vote-not-persisted', 'election-safety', {
-    // Make the election timeouts nearly equal, so that two candidates often run in the same term. Only then can a
-    // replica that forgot its vote in a crash vote twice.
+    // Near-equal timeouts often give two candidates in one term, so a replica that forgot its vote can vote twice.
     raft: {
       preVote: false,
       electionTimeoutMin: 150_000,
       electionTimeoutMax: 170_000,
       heartbeat: 100_000,
-      // Use ReadIndex reads, not leases. With leases a restarted replica waits before it votes, which would hide this
-      // bug of a forgotten vote.
+      // Use ReadIndex reads: with leases a restarted replica waits before it votes, which would hide this bug.
       reads: 'read-index',
     },
     changes: 0,
@@ -80,16 +75,14 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
   raft('truncate-always', 'leader-completeness', { weather: { hold: 20, delay: 20 } }),
   raft('majority-of-reachable', 'leader-completeness', { weather: { cut: 40 } }),
   raft('snapshot-without-sessions', 'exactly-once', {
-    // A snapshot after every entry makes replicas receive snapshots often. Pauses make a host handle its messages late
-    // and out of order in the meantime.
+    // A snapshot per entry makes snapshot transfers common. Pauses make hosts handle messages late and out of order.
     raft: { snapshotAfter: 1 },
     weather: { pause: 60, crash: 0, loss: 20 },
     pace: SECOND,
     retries: 3,
   }),
   raft('lease-with-drifting-clock', 'linearizable', {
-    // With a slow leader clock and fast follower clocks, the 2 s timeout lasts 2.9 s on the leader but 1.5 s on
-    // followers.
+    // With a slow leader clock and fast follower clocks, 2 s lasts 2.9 s on the leader but 1.5 s on the followers.
     raft: {
       reads: 'lease',
       driftBound: 300_000,

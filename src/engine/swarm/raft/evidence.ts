@@ -18,10 +18,7 @@ export type RaftEvidence =
       readonly right: number;
     };
 
-/**
- * Finds evidence for a violation of `property` in the replicas' internal state. Returns null if none is needed, because
- * the replies to clients already show the violation.
- */
+/** Finds evidence in the replicas' state that `property` was violated. Null if the clients' replies already show it. */
 export function evidenceOf(seen: SwarmObservation, property: string): RaftEvidence | null {
   const { simulation, invariants } = seen;
   const { hosts } = simulation.scenario;

@@ -136,7 +136,8 @@ export class RaftInvariants {
     if (leading > 0 && before.leading === leading && first < before.log.length) {
       this.report('Leader Append-Only', replica, first, leading);
     }
-    // Log Matching, by induction: entries with equal index and term must be equal, and follow the same term.
+    // Checks Log Matching by induction: entries with the same index and term must be equal, and the entries just before
+    // them must have the same term.
     for (let index = first; index <= lastIndex(state.log); index++) {
       const entry = entryAt(state.log, index)!;
       // After a snapshot, the log's first entry has no predecessor to compare.

@@ -4,7 +4,10 @@ import { CALM } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
-/** Clients pay continuously on few hosts, so that many payments are in flight when a fault hits. */
+/**
+ * A profile for random runs in which clients pay continuously on few hosts, so that many payments are in flight when a
+ * fault hits.
+ */
 export const PAYMENT_PROFILE = {
   ...DEFAULT_PROFILE,
   modes: ['cp'],
@@ -33,8 +36,7 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
   payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // Inject pauses. This bug shows only if a call waits at a paused host, while the call that cancels it arrives first
-    // through another host.
+    // This bug needs pauses: a call must wait at a paused host while the call that cancels it goes via another host.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

@@ -15,10 +15,7 @@ function reportedPaid({ flows }: Simulation, { id, outcome }: OperationRecord): 
   return reported === null ? null : reported === 'ok';
 }
 
-/**
- * True if the services' records and the clients agree on which payments succeeded, and the account balances reflect
- * exactly those payments.
- */
+/** True if services and clients agree on which payments succeeded, and the balances reflect exactly those payments. */
 function paidOnce(simulation: Simulation): boolean {
   const money = moneyIn(simulation);
   if (!money) return false;

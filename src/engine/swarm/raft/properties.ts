@@ -9,7 +9,7 @@ import type { RaftInvariantName } from './invariants.ts';
 
 const always = (): boolean => true;
 
-/** A safety property from Figure 3 of the Raft paper (2014). */
+/** Builds a check for one of the safety properties in Figure 3 of the Raft paper (2014). */
 const invariant = (name: string, called: RaftInvariantName): SwarmProperty => ({
   name,
   protocol: 'raft',

@@ -10,8 +10,7 @@ export function drawTendermint(dice: Dice, hosts: readonly string[]): Tendermint
     { length: dice.chance(80) ? f : dice.between(0, f) },
     () => left.splice(dice.below(left.length), 1)[0]!,
   );
-  // The shortest choice, 20 ms, is less than many rounds take. That is deliberate: replicas then time out often and end
-  // up in different rounds.
+  // 20 ms is deliberately shorter than many rounds, so that replicas often time out and end up in different rounds.
   const timeout = dice.oneOf([20_000, 100_000, 300_000]);
   return { byzantine, timeout, equivocation: dice.chance(75) ? 'random' : 'split' };
 }

@@ -127,15 +127,13 @@ export const CLAIMS = [
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // Number of policy rule changes on one replica in 30 s: up to 30 with no hold time, and at most 4 if a replica must
-  // keep each new rule for 10 s.
+  // One replica's policy rule changes in 30 s: up to 30 with no hold time, at most 4 if each rule is held for 10 s.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
 
   on('quorum', 'storm', AFTER_STORM)('storm-quorum', 'in-storm', [0.33, 0.53]),
-  // Availability varies by seed, so the expected range is wide. The simulated storm takes each link down at random, for
-  // 10% ± 2.5% of the time.
+  // The range is wide because the storm takes each link down at random, for 10% ± 2.5% of the time.
   {
     ...on('quorum', 'storm-datagrams', AFTER_STORM)('datagram-quorum', 'in-storm', [0.66, 0.81]),
     mean: [0.7, 0.8] as const,
@@ -150,8 +148,7 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // Most seeds produce one double spend. In a few, one payment waits in a queue long enough to see the other payment
-  // and is declined, so the count is 0.
+  // Most seeds give one double spend. A few give 0: one payment queues long enough to see the other and is declined.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

@@ -11,7 +11,7 @@ const [WHEN_BUSY, AT_PEAK] = [80, 120];
 
 const PRICES = ['price', ...Array.from({ length: 19 }, (_, index) => `price-${index + 2}`)];
 
-/** The shop's clients. Half are in Mumbai, and each city's are spread over its three replicas. */
+/** The shop's clients. Half are in Mumbai. The clients in each city are spread over that city's three replicas. */
 export const SHOPPERS = Array.from({ length: AT_PEAK }, (_, index): ClientSettings => {
   const site = ['mumbai', 'delhi', 'mumbai', 'bengaluru'][index % 4]!;
   const rack = Math.floor(index / (site === 'mumbai' ? 2 : 4)) % 3;
@@ -45,10 +45,7 @@ export const policy = (field: string, value: Setting['value']): Setting => ({
   value,
 });
 
-/**
- * Builds settings that enable the policy rules named in `rules` and disable the rest. `level` is the read and write
- * consistency level used while no rule applies; it defaults to QUORUM.
- */
+/** Settings that enable only the policy `rules`. While no rule applies, reads and writes use `level` (default QUORUM). */
 const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...(level
     ? ['read', 'write'].map((field) => ({ path: `services.shop.${field}`, value: level }))

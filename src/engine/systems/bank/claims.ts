@@ -76,10 +76,7 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/**
- * Builds one expected result (`Claim`) per row, each a metric and its allowed range. All are measured at `at` seconds,
- * in the given scenario variant and strategy.
- */
+/** Builds an expected result (`Claim`) from each row's metric and allowed range, measured at `at` seconds. */
 const about = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
@@ -93,21 +90,18 @@ const about = (variant: string, strategy: string, at: number, ...rows: Row[]): C
 const AUTOMATIC: Row = ['rto', [7800, 8500]];
 
 export const CLAIMS: Claim[] = [
-  // About 25 payments are lost: the log was last shipped to the standby 0.5 s before the crash, and 50 payments are
-  // made per second.
+  // About 25 payments are lost: there are 50 a second, and the standby last received the log 0.5 s before the crash.
   ...about('site-lost', 'async', 20, ['median', [9, 14]], ['lost', [12, 40]], ['rpo', [350, 550]]),
   // Recovery takes 8 s: 5 s to detect the failure, and 3 s for the standby to take over.
   ...about('site-lost', 'async', 20, AUTOMATIC),
   ...about('site-lost', 'sync', 20, ['median', [37, 50]], ['lost', 0], AUTOMATIC),
-  // The recovery time (`rto`, in ms) is that of one Raft election, 0.4 to 0.8 s. A split vote requires a second
-  // election, which takes as long again.
+  // The recovery time (`rto`, in ms) is one Raft election, 0.4 to 0.8 s, or twice that after a split vote.
   ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
   ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
   // About 50 payments/s go unanswered for the 25 s of the partition, and for up to 1 s more while a leader is elected.
   // That is 1,250 to 1,300, with a margin of 20 on each side.
   ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
-  // Expect about 250 lost payments: the primary acknowledges 25 payments/s for 10 s without replicating them to its
-  // standby, and then crashes.
+  // About 250 payments are lost: the primary acknowledges 25 a second for 10 s without replicating, then crashes.
   ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
   // `lost`: the old primary accepts 625 payments during the 25 s partition, and had 50 unreplicated before it.
   // `second-confirmed`: the standby confirms 25 payments/s for the 17 s after it takes over.
@@ -119,11 +113,10 @@ export const CLAIMS: Claim[] = [
     ['second-confirmed', [400, 450]],
     ['split-brain', [16_800, 17_500]],
   ),
-  // The cut-off primary has no outage under asynchronous replication, but is out for all 10 s under majority quorums.
+  // The isolated primary stays available under async replication, but is down for all 10 s under majority quorums.
   ...about('partition', 'async', 34, ['rto-mumbai', 0]),
   ...about('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
-  // With synchronous replication there is no split brain: once the primary is cut off from its standby, it acknowledges
-  // no writes and steps down.
+  // Synchronous replication prevents split brain: an isolated primary acknowledges no writes and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
   // In a planned switchover, the slowest payment takes 40 to 200 ms: 40 ms when it is forwarded, plus up to 28 ms if it

@@ -84,8 +84,7 @@ export const secondSite: Scenario = {
         electionTimeoutMin: ms(400),
         electionTimeoutMax: ms(800),
         checkQuorum: true,
-        // A replica without a leader holds requests for this long before failing them. 250 ms is enough to bridge a
-        // planned switchover.
+        // How long a replica without a leader holds requests before failing them. 250 ms covers a planned switchover.
         gather: ms(250),
       },
       policy: {

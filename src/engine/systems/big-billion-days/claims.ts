@@ -65,8 +65,7 @@ export const CLAIMS = [
   // Count double charges at 59 s, just before the scripted operator intervenes in payments.
   on('story', 'new-id', 59)('charged-twice', [10, ANY]),
   on('story', 'remedies', 70)('charged-twice', 0),
-  // With the stock in a CRDT counter, no sale is lost, but the stock left goes negative. Each city sells items that
-  // another city sold moments earlier.
+  // With stock in a CRDT counter, no sale is lost, but stock goes negative: cities sell items just sold elsewhere.
   on('story', 'remedies', 70)('left', [-40, -1]),
   on('room-first', 'new-id', 15)('charged-twice', [0, 100]),
   on('room-first', 'remedies', 15)('charged-twice', 0),

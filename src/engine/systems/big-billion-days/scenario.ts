@@ -7,10 +7,7 @@ import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, ServiceSettings, Setting } from '../../scenario/types.ts';
 
-/**
- * Converts minutes since the fictional sale opened to simulated time. The sale opens 30 s into the run, and each of its
- * minutes lasts one simulated second.
- */
+/** Converts sale minutes to simulated time. The sale opens 30 s into the run, and each minute lasts one second. */
 export const minute = (count: number): Micros => ms(30_000 + count * 1000);
 
 export const PIECES = 2500;
@@ -19,10 +16,7 @@ const SERVICES = ['pay', 'stock'] as const;
 /** Number of clients per service. `REGULARS` of them are already active before the sale. */
 const CLIENTS = 100;
 const REGULARS = 4;
-/**
- * The number of requests per second that the admission queue lets through. The payment and stock services each get
- * about half.
- */
+/** Requests per second that the admission queue lets through. The payment and stock services each get about half. */
 const ROOM_RATE = 70;
 
 const numbers = Array.from({ length: CLIENTS }, (_, i) => i + 1);
@@ -46,10 +40,7 @@ const client = (id: string, of: string, city: string): ClientSettings => ({
   deadline: ms(850),
 });
 
-/**
- * Builds the background clients of the service `of`. Each client stands for many customers and sends about one request
- * per second.
- */
+/** Builds the background clients of the service `of`. Each stands for many customers and sends about 1 request/s. */
 const customers = (name: string, of: string, keyOf: (n: number) => string, amount: number) =>
   numbers.map((n): ClientSettings => ({
     ...client(`${name}-${n}`, of, CITIES[n % CITIES.length]!),

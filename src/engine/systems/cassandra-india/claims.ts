@@ -120,8 +120,7 @@ const PAID = { at: ms(3500) };
 export const CLAIMS = [
   ...CELLS,
 
-  // Expected write latency: 3 ms from the client, plus the round trip to the farthest replica needed (2.4 ms within a
-  // city, 42.4 ms to Delhi, 52.4 ms to Bengaluru).
+  // A write takes 3 ms plus the round trip to the farthest replica needed (local 2.4, Delhi 42.4, Bengaluru 52.4 ms).
   on('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
   on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
   on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),

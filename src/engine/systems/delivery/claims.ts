@@ -22,10 +22,7 @@ const behind = (percentile: number, filter: Filter) =>
 const asha = { client: TRACK.watcher };
 const calm = { from: ms(5000), to: CUT.at };
 const inCut = { from: CUT.at, to: HEAL.at };
-/**
- * A filter for the requests from the isolated site during the partition. It skips the first 0.5 s, while the cut is
- * being detected, and the last 1 s before the heal.
- */
+/** Selects the isolated site's requests during the partition, except its first 0.5 s (cut detection) and last 1 s. */
 const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
 const inRain = { from: ms(40_000) };
 
@@ -42,8 +39,7 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // How far the delivery riders in the cut-off district (Andheri) appear to move. It is measured at Vashi, because the
-  // clients there read those riders' positions.
+  // How far the delivery riders in the cut-off district (Andheri) appear to move, as seen by clients at Vashi.
   'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
   'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),
@@ -85,15 +81,13 @@ export const CLAIMS = [
   logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
   logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
   sequence('sequence-back', 'all-back', 0, soonAfter),
-  // The rider's position is written every 5 s and read every 3 s. A reader therefore sees it stand still for one or two
-  // read intervals: 3 s or 6 s.
+  // The position is written every 5 s and read every 3 s, so a reader sees it stand still for 3 s or 6 s.
   sequence('sequence-standstill', 'healed-standstill', [2900, 6100], soonAfter),
   // Nine clients are on the cut-off side of the partition. Each makes 10 or 11 reads, which gives 90 to 99.
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // With clock skew, the delivery rider's displayed position freezes for 60 or 65 s. It is read only every 3 s, so the
-  // expected range is a little wider.
+  // Clock skew freezes the rider's shown position for 60 or 65 s. The range is wider, as it is read only every 3 s.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),

@@ -9,10 +9,7 @@ const FAST: Action = { kind: 'speed', factor: 3 };
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
 const stormy = STORM.fibres.filter((id) => id !== 'western-line');
 
-/**
- * Builds a demo in which a network partition separates a delivery rider from the customer who tracks his position.
- * `first` lists the setup actions.
- */
+/** Builds a demo in which a partition separates a delivery rider from his customer. `first` lists the setup actions. */
 const partition = (id: string, first: Action[]): Try => ({
   id,
   from: ms(6000),
@@ -24,10 +21,7 @@ const partition = (id: string, first: Action[]): Try => ({
   ],
 });
 
-/**
- * Builds a demo of clock skew during a partition. It injects the same faults at the same times as the case study's
- * `partition` variant.
- */
+/** Builds a demo of clock skew during a partition, with the same faults and times as the `partition` variant. */
 function skewedClock(id: string, first: Action[]): Try {
   const from = CUT.at - ms(4000);
   const after = ({ at }: { readonly at: number }): number => (at - from) / 1000;

@@ -48,10 +48,7 @@ const share = (filter: Filter): NamedReading => ({
   unit: 'share',
 });
 
-/**
- * The part of the partition that is measured. It starts late, to let replicas detect the cut, and ends early, to
- * exclude requests that would finish after the heal.
- */
+/** The measured part of the partition: after replicas detect the cut, and before requests could outlast the partition. */
 const inCut = { from: CUT + ms(500), to: HEAL - ms(800) };
 const atEdge = { site: 'ahmedabad', ...inCut };
 const inRegion = { site: ['ahmedabad', 'goa'], ...inCut };
@@ -150,8 +147,7 @@ export const CLAIMS = [
   // A half-speed clock stretches the 5 s staleness bound to 10 s, so the replica serves reads that violate the bound.
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
-  // In the `race` variant both payments succeed (Rs 700 in total), because they are made 20 ms apart and replication
-  // between their sites takes 41 ms.
+  // In `race`, both payments succeed (Rs 700 in all), since they are 20 ms apart and replication takes 41 ms.
   on('race', 'everywhere', ms(4000))('paid', 700),
   on('no-race', 'everywhere', ms(4000))('paid', 400),
   on('race', 'home', ms(4000))('paid', 400),

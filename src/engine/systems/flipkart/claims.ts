@@ -24,8 +24,7 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // Each `price` is an assumed cost in rupees per item. For `oversold` it is the cost of cancelling an order. For
-  // `sales-missed` it is a 5% profit margin.
+  // Each `price` is an assumed cost in rupees: a cancelled order for `oversold`, a 5% margin for `sales-missed`.
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],

@@ -44,8 +44,7 @@ const CASH = {
       onTimeout: 'no-stock-reply',
     },
     ordering: { call: ['order'], onOk: 'ordered', onDeclined: 'no-stock-reply' },
-    // Release the stock even though the reservation was declined: a retry of the reservation may still be in flight,
-    // and could succeed.
+    // Release the stock even though the reservation was declined, since a retry still in flight could succeed.
     'sold-out': { call: ['release'], reply: 'insufficient', onOk: 'declined' },
     'no-stock-reply': { call: ['release'], reply: 'timed-out', onOk: 'cancelled' },
     ordered: { reply: 'ok' },

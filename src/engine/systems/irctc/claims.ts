@@ -22,10 +22,7 @@ const RETRIED: Reading = {
   ],
 };
 
-/**
- * The metrics of the train booking case study. `price` is the assumed cost in rupees of each berth that was sold twice
- * (`sold-twice`) or left unsold (`empty`).
- */
+/** The train booking metrics. `price` is the assumed cost in rupees of a berth that is sold twice or left empty. */
 export const READINGS = {
   confirmed: { ...CONFIRMED, unit: 'count' },
   'sold-twice': {
@@ -66,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // Without a partition, all 240 clients get a reply, and no berth is taken without a confirmation.
+    // Without a partition, all 240 clients get a reply, and no train berth is booked without its buyer being told.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];
@@ -95,15 +92,13 @@ export const CLAIMS = [
     [2400, 3500],
     { at: SETTLED },
   ),
-  // With the train's berths split into a quota per city, three stay unsold: Chennai has a quota of 15 but only 12
-  // clients.
+  // With a quota of berths per city, three stay unsold: Chennai has a quota of 15 but only 12 clients.
   ...outcome(
     'split',
     { confirmed: 57, 'sold-twice': 0, 'retried-share': [0.08, 0.25], 'last-answer': [2500, 9000] },
     { 'mumbai-answered': 72, 'sold-twice': 0 },
   ),
-  // Some clients have to retry, because Delhi's replica is overloaded: besides its own bookings, it must process those
-  // replicated from every other booking centre.
+  // Some clients must retry: Delhi's replica is overloaded, as it also processes every other centre's bookings.
   ...outcome(
     'later',
     {

@@ -46,10 +46,7 @@ const person = (id: string, site: string): ClientSettings => ({
   deadline: ms(1900),
 });
 
-/**
- * A workload in which each client sends exactly one request, because the gap between requests (`RUSH`) is as long as
- * the whole booking period.
- */
+/** A workload in which each client sends exactly one request: the gap between requests (`RUSH`) is the whole period. */
 const ONE_TAP = {
   kind: 'open-loop' as const,
   start: TEN_O_CLOCK,
@@ -62,7 +59,7 @@ const ONE_TAP = {
   payMax: 1,
 };
 
-/** Settings that assign one field of every client in a city. */
+/** Returns settings that set `field` to `value` for every client in a city. */
 const everybody = (
   { id, phone }: (typeof CENTRES)[number],
   field: string,

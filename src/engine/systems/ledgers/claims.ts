@@ -28,10 +28,7 @@ const answered = (filter: Filter = {}): Reading => ({
   ],
 });
 const count = (reading: Reading) => ({ ...reading, unit: 'count' }) as const;
-/**
- * Turns a count (`reading`) into a metric that is 1 if the count is above 0, and otherwise 0. Its mean over many runs
- * is the fraction of runs in which the counted event happened.
- */
+/** A metric that is 1 if the count `reading` is above 0, else 0. Its mean is the share of runs with such an event. */
 const ifAny = (reading: Reading) => ({ op: 'min', of: [1, reading], unit: 'share' }) as const;
 
 const undone = { measure: 'lostWrites', cause: 'rollback' } as const;
@@ -119,8 +116,7 @@ export const CLAIMS = [
   chain('chain-twice', 'all-paid-twice', [0, 1], { mean: [0.85, 1] }),
   chain('chain-undone', 'undone-less-twice', 0),
   chain('chain-converges', 'diverged', 0),
-  // When the partition heals, the shorter of the two sides' forks is discarded. The fork lengths are Poisson with means
-  // of 12.9 and 17.1 blocks, so the shorter one averages about 12.
+  // Healing discards the shorter of two forks with Poisson lengths (means 12.9 and 17.1): about 12 blocks on average.
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
   on('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),
@@ -128,7 +124,6 @@ export const CLAIMS = [
   on('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], { mean: [0.97, 1] }),
 
   on('votes', 'byzantine')('byzantine-stops', 'answered', 0, AFTER_PAYMENTS),
-  // A double spend needs a wallet that is used from both Delhi and Bengaluru. There are 37 such wallets, hence the
-  // upper bound.
+  // A double spend needs a wallet used from both Delhi and Bengaluru. There are 37 of those, hence the upper bound.
   on('votes', 'byzantine-majority')('byzantine-wins', 'double-spends', [1, 37], AFTER_PAYMENTS),
 ];

@@ -10,10 +10,7 @@ const SOUTH = ['mumbai-1', ...BENGALURU];
 const HOSTS = ['mumbai-1', ...DELHI, ...BENGALURU];
 const cityOf = (host: string) => host.slice(0, -2);
 
-/**
- * Each city has a hub site. Delhi and Bengaluru also have one site per host; Mumbai's only host sits at its hub, so it
- * needs no site of its own.
- */
+/** Each city has a hub site. Delhi and Bengaluru also have a site per host; Mumbai's only host sits at its hub. */
 const SITES = ['mumbai', 'delhi', 'bengaluru', ...DELHI, ...BENGALURU];
 
 export const FAMILIES = 50;
@@ -28,10 +25,7 @@ const client = (id: string, host: string) => ({
   access: CITY_ACCESS,
 });
 
-/**
- * Builds a client that makes a single payment, at some time between 11 and 20 s. The payment is more than half the
- * balance of `wallet`, which the client shares with others.
- */
+/** Builds a client that pays once, between 11 and 20 s, more than half the balance of the shared `wallet`. */
 const member = (id: string, host: string, wallet: string): ClientSettings => ({
   ...client(id, host),
   deadline: ms(55_000),

@@ -48,21 +48,18 @@ export const CLAIMS = [
   // Last-write-wins loses about 5,100 likes: the 1,500 that each of two cities made during the partition, plus about
   // 2,100 that were overwritten by concurrent likes at other times.
   lastWriteWins('likes-lost-lww', 'likes-missing', [4900, 5300]),
-  // The shared list is an add-wins set. After merging, an item that was added and concurrently removed is kept, while
-  // one that was simply removed stays removed.
+  // The list is an add-wins set: an item added and concurrently removed is kept, but a plain removal takes effect.
   merged('list-kept', 'lists-merged', ALL, { at: LATER }),
   // Each city has written its own version of the list, so there is one sibling per city.
   siblings('list-versions', 'list-siblings', ALL, { at: LATER }),
   // Removed items come back, because the sibling versions from Delhi and Bengaluru still contain them.
   siblings('list-back', 'lists-with-removed-items', ALL),
-  // Words typed concurrently in different cities stay whole after merging, because the text CRDT orders characters by
-  // their ids and not by the time at which they were typed.
+  // Words typed concurrently stay whole after a merge, since the text CRDT orders characters by id, not by time.
   merged('page-whole', 'pages-whole', ALL),
   backwards('page-backwards', 'pages-whole', ALL),
   // Each city sells the full stock of seats to its own buyers, so the merged counter goes negative.
   merged('seats-left', 'seats-left', SEATS - ALL * SEATS),
   escrow('seats-shared-sold', 'seats-sold', SEATS),
-  // With escrow, each of the `ALL` cities may sell only its own share of the seats. So if only one city has buyers,
-  // just `SEATS / ALL` seats are sold.
+  // With escrow, each of the `ALL` cities sells only its share, so buyers in one city get just `SEATS / ALL` seats.
   oneCity('seats-one-city', 'seats-sold', SEATS / ALL),
 ];

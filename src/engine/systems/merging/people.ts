@@ -1,7 +1,4 @@
-/**
- * Scripted edits to a shared list and text by four clients in three cities. Client Lata acts only after the partition
- * heals.
- */
+/** Scripted edits to a shared list and text by four clients in three cities. Client Lata acts only after the heal. */
 import { ms } from '../../scenario/common.ts';
 import type { ClientSettings, Intervention } from '../../scenario/types.ts';
 import type { ChangeFields, Micros } from '../../model.ts';
@@ -71,10 +68,7 @@ export const ACTS: readonly Intervention[] = [
   ...typed((sign) => ['write', { text: sign }], false),
 ];
 
-/**
- * A variant of the scripted text edits in which clients type each word backwards. Every character is inserted right
- * after the heading, so the word still reads correctly.
- */
+/** The same text edits typed backwards. Each character goes right after the heading, so words still read correctly. */
 export const BACKWARDS: readonly Intervention[] = [
   ...ALIKE,
   ...typed((sign) => ['insert', { at: HEADING.length, text: sign }], true),

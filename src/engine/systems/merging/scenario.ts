@@ -60,7 +60,7 @@ const crowd = (name: string, of: string, workload: Workload): ClientSettings[] =
     })),
   );
 
-/** One extra client per city, without a workload, driven only by interventions. */
+/** One extra client per city. It has no workload and sends requests only when an intervention tells it to. */
 const byHand = (names: readonly string[], key: string): ClientSettings[] =>
   CITIES.map((city, i) => ({
     id: names[i]!,

@@ -27,8 +27,7 @@ export const STORY_READINGS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // The number of acknowledged likes minus the number stored. A like is stored before it is acknowledged, so the
-  // difference can be negative; `excess` clamps it at 0.
+  // Acknowledged likes minus stored likes. `excess` clamps it at 0, as a like is stored before it is acknowledged.
   'likes-lost': excess(likes, { measure: 'stored', key: 'likes' }),
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
@@ -48,22 +47,13 @@ const buys = (client: string): Action => ({
   act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount: 1 } },
 });
 
-/**
- * How long the partition lasts in the demos, in ms. That is long enough for the replicas' counters of likes to differ
- * by hundreds.
- */
+/** How long the demos' partition lasts, in ms: long enough for the replicas' like counters to differ by hundreds. */
 const ALONE = 6000;
-/**
- * The simulated time at which several demos start: 1.5 s before the partition, so they begin before the scripted edits
- * to the shared list and document.
- */
+/** Start time of several demos: 1.5 s before the partition, ahead of the scripted edits to the list and document. */
 const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);
-/**
- * Start time for the demos of a replicated "likes" counter: 5 s before clients stop sending likes. The total then no
- * longer changes once the replicas have merged.
- */
+/** The "likes" demos start 5 s before clients stop sending likes, so the total is final once the replicas merge. */
 const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
 
 const LIKES = {
@@ -126,8 +116,7 @@ export const STORY: SystemStory = {
         step(0, cut),
         step(500, writes('meera', 'page', 'write', { text: `${LINES.meera} ` })),
         step(500, writes('kabir', 'page', 'write', { text: `${LINES.kabir} ` })),
-        // Heal the partition only after 5.5 s, so that the automatic client in each city has also typed a word on the
-        // shared page by then.
+        // Heal only after 5.5 s, so that each city's automatic client has also typed a word on the shared page.
         step(5500, repair, 'try.page.1'),
       ],
       endings: [{ say: 'end.page' }],

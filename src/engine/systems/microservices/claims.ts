@@ -88,11 +88,9 @@ export const CLAIMS: Claim[] = [
   // Without faults, the two unsafe strategies (`dual-write` and `charge-first`) harm no customer.
   ...about(null, 'dual-write', ...NO_VICTIM),
   ...about(null, 'charge-first', ...NO_VICTIM),
-  // The `dual-write` strategy charges for orders that the cut-off kitchen service never cooks. Expected: 10 orders/s x
-  // 5 s of partition = about 50.
+  // `dual-write` charges for orders that the cut-off kitchen never cooks: about 10 orders/s x 5 s of partition.
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
-  // The backlog of orders should reach the kitchen service within 1.3 s of the heal: routing takes 0.2 s to recover,
-  // and the outbox retries once a second.
+  // The order backlog reaches the kitchen within 1.3 s of the heal: 0.2 s for routing, plus the outbox's 1 s retry.
   ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
   // Of about 50 unanswered orders, 4 in 5 are cooked but never recorded (`no-order`). The others are for a sold-out
   // dish, and are refunded.

@@ -6,10 +6,7 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/**
- * Every service stores its keys under this prefix. The UI treats a key with this prefix as an account held by the `pay`
- * service.
- */
+/** The prefix of all services' keys. The UI treats a key with this prefix as an account of the `pay` service. */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 

@@ -6,10 +6,7 @@ import { claimsOn } from '../system.ts';
 import type { Claim, Variant } from '../system.ts';
 import { COPY, LINK, MOVE, SERVICE, SLOW_MACHINES, TRIAL, migration } from './scenario.ts';
 
-/**
- * Builds a variant of the migration scenario in which the link to the new database's sites is cut for 10 s, starting at
- * `at`.
- */
+/** Builds a variant of the scenario in which the link to the new database's sites is cut for 10 s, starting at `at`. */
 const cutFrom = (at: Micros): Variant => ({
   timeline: [
     ...migration.timeline,
@@ -25,10 +22,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   slow: { settings: SLOW_MACHINES },
 };
 
-/**
- * Selects the acknowledged payments that were applied to the old database but not to the new one, and that the
- * application has given up retrying.
- */
+/** Selects acknowledged payments that reached only the old database, and that the application has stopped retrying. */
 const ONLY_OLD = {
   outcome: 'ok',
   stage: 'given-up',
@@ -51,8 +45,7 @@ export const READINGS = {
   median: { ...payments, last: 3 * SECOND },
   'median-before': { ...payments, to: MOVE },
   slowest: { measure: 'latency', percentile: 100, unit: 'ms' },
-  // Counts the requests that the migration's cut-over delayed: all requests minus those answered within 70 ms. An
-  // undelayed request takes at most 65 ms.
+  // Requests delayed by the cut-over: those not answered within 70 ms. An undelayed request takes at most 65 ms.
   held: {
     op: 'minus',
     of: [
@@ -91,16 +84,13 @@ const UNNOTICED: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  // The database is stopped for a 12 s copy. Requests in its last 0.3 s wait and then succeed, so about 60 requests/s ×
-  // 11.7 s = 700 go unanswered.
+  // About 60 requests/s × 11.7 s = 700 go unanswered, as those in the last 0.3 s of the 12 s copy wait and succeed.
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
-  // Expect about 300 lost payments (30 per second during the 10 s partition), worth about Rs 16,500 (Rs 55 each on
-  // average).
+  // Expect about 300 lost payments (30 per second in the 10 s partition), worth about Rs 16,500 at Rs 55 each.
   ...about('calm', 'dual-writes', 'moved', ...UNNOTICED),
-  // About 300 payments are lost (30 a second during the 10 s partition). At Rs 55 on average, about Rs 16,500 is
-  // recorded only in the old database.
+  // About 300 payments (30 a second for the 10 s partition), averaging Rs 55, are recorded only in the old database.
   ...about(
     'cut-before',
     'dual-writes',
@@ -118,8 +108,7 @@ export const CLAIMS: Claim[] = [
     // Requests delayed by the cut-over: 60 requests/s x 0.1 s = 6, plus or minus two standard deviations.
     ['held', [1, 12]],
   ),
-  // Expect the slowest request to take at least 55 ms, like a normal payment, and at most 400 ms, like one that also
-  // waited 300 ms during the cut-over.
+  // The slowest request takes from 55 ms (a normal payment) to 400 ms (one that also waits 300 ms for the cut-over).
   ...about('calm', 'log-shipping', 'back', ...UNNOTICED, ['slowest', [55, 400]]),
   // Replication lag grows to 10 s during the 10 s partition, and is back to one batch interval after the heal.
   ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
@@ -130,7 +119,7 @@ export const CLAIMS: Claim[] = [
   ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
   // The new hosts are overloaded: they can handle 20 messages/s but get 60 requests/s.
   ...about('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),
-  // Requests go unanswered during two elections: after the mode switch, and when Mumbai stops voting.
+  // Requests go unanswered during two elections: after the mode switch, and when Mumbai's replicas stop being voters.
   ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
   ...about('calm', 'in-place', 'back', ['lost', 0]),
 ];

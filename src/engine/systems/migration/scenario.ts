@@ -132,8 +132,7 @@ export const migration: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // The services `old`, `new` and `app` are used only by the dual-write strategy. They come first because the map
-    // shows, for each host, the first listed service that runs on it.
+    // Only the dual-write strategy uses `old`, `new` and `app`. They come first, as a host shows its first service.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
     app: {
@@ -149,8 +148,7 @@ export const migration: Scenario = {
         members: OLD,
         shipEvery: Object.fromEntries(NEW.map((id) => [id, ms(500)])),
         ...ELECTIONS,
-        // How long a request may wait for a Raft leader. It is long enough to cover the migration's cut-over, when
-        // leadership moves to the new hosts.
+        // How long a request may wait for a Raft leader. It covers the handover of leadership to the new hosts.
         gather: ms(300),
       },
     },

@@ -24,10 +24,7 @@ const tryOf = (id: string, from: number, ...steps: TryStep[]) => ({
   steps: steps.map((one) => ({ ...one, after: Math.max(0, one.after - ms(from)) })),
 });
 
-/**
- * Demo steps that cut the link for 8 s, some time before the migration begins. The client Asha makes a payment while it
- * is cut.
- */
+/** Demo steps that cut the link for 8 s, before the migration begins. The client Asha pays while it is cut. */
 const outage = (id: string): TryStep[] => [
   step(4000, { kind: 'cut', fibres: LINK }),
   step(8000, pays, `try.${id}.1`),

@@ -17,8 +17,7 @@ export const READINGS = {
   'unanswered-on-detour': {
     measure: 'unanswered',
     from: hour(2.5) + ms(1000),
-    // Count only requests made up to 600 ms before the second link is cut. Later ones may still be in progress at that
-    // cut, and fail because of it.
+    // Stop counting 600 ms before the second link is cut, since later requests may still be in progress and fail.
     to: hour(4) - ms(600),
     unit: 'count',
   },
@@ -39,28 +38,24 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // The payment service stays in CP mode, so it refuses the client at the cut-off Andheri site for 75 of the run's
-    // 178 s. That leaves an availability of about 58%.
+    // Payments stay in CP mode, so the cut-off Andheri client is refused for 75 of 178 s: about 58% availability.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];
 }
 
 export const CLAIMS = [
-  // In this interval only one link is cut and traffic is rerouted through the Vashi site, so no request goes
-  // unanswered.
+  // In this interval only one link is cut and traffic detours through Vashi, so no request goes unanswered.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
   // The cut-off site's requests are refused for 25 s of the 178 s run, so its availability is about 0.86. After the
   // switch to AP mode it accepts about 100 writes, which are later lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
   under('story')('story-violations', 'violations', [150, 250]),
-  // If the operator never switches mode, clients at the cut-off site (Andheri) are refused for 75 s of the 178 s run,
-  // so their availability is about 58%.
+  // Without a mode switch, clients at the cut-off Andheri site are refused for 75 s of 178 s: about 58% availability.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // The `stay` strategy delays the switch back to CP, so the cut-off site (Andheri) is refused for only 10 of the run's
-  // 178 s. Its availability is therefore 0.92 to 0.95.
+  // `stay` delays the return to CP, so the cut-off site is refused for only 10 of 178 s: availability 0.92 to 0.95.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
   // The `forward` strategy resolves conflicts by keeping the greatest value. Such a key is not checked for

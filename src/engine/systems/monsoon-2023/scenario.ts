@@ -52,10 +52,7 @@ const person = (
   },
 });
 
-/**
- * The orders used at the site with index `place`. Each order is used at three sites, those of its customer, its kitchen
- * and its delivery rider.
- */
+/** The orders used at site index `place`. Each is used at three sites: its customer's, kitchen's and rider's. */
 const ordersAt = (place: number): string[] =>
   ORDERS.filter((_, order) => (order + PLACES.length - place) % PLACES.length < 3);
 

@@ -16,10 +16,7 @@ export const STORY_READINGS: Readings = {
 const START = 3;
 const NIGHT = { from: hour(START), view: { service: 'orders', key: 'order-1' }, host: 'andheri' };
 
-/**
- * Builds a demo step that happens at `time`, which is the hour of the night in the fictional monsoon scenario (3 is 3
- * a.m.), not a simulated time.
- */
+/** Builds a demo step at `time`, an hour on the monsoon story's fictional clock (3 is 3 a.m.), not a simulated time. */
 const at = (time: number, action: Action | null, say?: string): TryStep => ({
   after: Math.round(hour(time - START)),
   ...(action && { action }),
@@ -31,10 +28,7 @@ const takeBack = (...ids: string[]): Action => ({
   settings: ids.map((id) => ({ path: `timeline.${id}.off`, value: true })),
 });
 
-/**
- * Builds a scripted demo of the monsoon scenario. Each demo runs until 12:30 in the scenario's fictional time, which is
- * an hour after the links are repaired.
- */
+/** Builds a demo of the monsoon scenario. It runs until 12:30 in fictional time, an hour after the links are repaired. */
 const night = (id: string, first: Action[], captions: readonly [number, string][]) => ({
   id,
   ...NIGHT,

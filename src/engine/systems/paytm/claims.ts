@@ -8,7 +8,7 @@ const FLOOR_LIMIT = 500;
 
 const wallet = { service: 'wallet', operation: 'write' } as const;
 const inCut = { from: 'partition', to: 'heal' } as const;
-/** Requests from background clients in the north during the partition. */
+/** A filter for the requests that background clients in the north make during the partition. */
 const cutOff = { ...inCut, client: 'customer-*', site: NORTH };
 const cards = { ...cutOff, service: 'terminals-*' };
 const orders = { ...cutOff, service: 'orders-*' };
@@ -74,8 +74,7 @@ const escrow = on({ variant: 'wallet', strategy: 'shared-out' });
 const majority = on({ variant: 'wallet', strategy: 'majority' });
 
 export const CLAIMS = [
-  // At least 98% of payments succeed. During the partition each city may spend Rs 300 from a wallet, and only payments
-  // over that limit fail.
+  // At least 98% of payments succeed. Only those over a city's limit in the partition (Rs 300 per wallet) fail.
   merged('merge-answered', 'wallet-availability', [0.98, 1]),
   merged('merge-failed', 'failed-below-limit', 0),
   // A payment is answered by the replica in the client's own city, 1 to 2 ms away, so nearly all finish within 5 ms.
@@ -94,11 +93,9 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Few wallets are expected to be overdrawn. Only 20 are used on both sides of the partition, and the average spent
-  // from one (Rs 360) is less than its balance (Rs 380).
+  // Few overdrafts: only 20 wallets are used on both sides, and on average each spends Rs 360 of its Rs 380.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // Each wallet is used from only two cities, and each city may spend at most Rs 300 during the partition. So no wallet
-  // is overdrawn by more than Rs 300.
+  // A wallet is used in only two cities, each limited to Rs 300 in the partition, so no overdraft exceeds Rs 300.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
   // Last-write-wins discards the payments that one side made during the partition. That is about 20 shared wallets with
@@ -109,23 +106,19 @@ export const CLAIMS = [
   // Many payments are refused during the partition. Under escrow, each city may spend only its fifth of a wallet's Rs
   // 380, and those Rs 76 usually cover just one payment of about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // With escrow, each city may spend only its own share of a wallet. Most refused payments fail because that share has
-  // run out, even though the wallet has enough money.
+  // With escrow, most refused payments fail because their city's share has run out, though the wallet has enough.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
-  // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half of those are small enough to be
-  // approved offline.
+  // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half are small enough to approve offline.
   merged('cards-offline', 'offline-sales', [5, 25]),
   merged('cards-above-floor', 'offline-above-floor', 0),
   merged('cards-need-line', 'sales-refused-at-limit', 1),
-  // The offline card terminal approves a Rs 300 sale although the account has only Rs 100 left, because the amount is
-  // below its limit for offline sales.
+  // The Rs 300 sale is under the card terminal's offline limit, so it is approved although only Rs 100 is left.
   merged('cards-family-paid', 'family-card-paid', 2),
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),
   merged('neft-paid-in-cut', 'orders-posted', 0, { at: CUT.to }),
-  // Bank transfers are settled in periodic batches. The first batch after the partition heals runs at 60 s, so by 62 s
-  // every transfer has been posted.
+  // Bank transfers settle in batches. The first one after the heal runs at 60 s, so all are posted by 62 s.
   merged('neft-paid-after', 'orders-posted', 1, { at: ms(62_000) }),
   // Replicas converge within 1 s, because hinted handoff starts as soon as a replica is reachable again.
   merged('all-agree', 'convergence', [0, 1000]),

@@ -17,9 +17,7 @@ import type {
   Site,
 } from '../../scenario/types.ts';
 
-/**
- * The order of this list matters: it is treated as a ring, and cities that are next to each other in it share wallets.
- */
+/** The order matters: the list is treated as a ring, in which neighbouring cities share wallets. */
 const SITES: readonly Site[] = [
   { id: 'mumbai', lon: 72.8777, lat: 19.076 },
   { id: 'delhi', lon: 77.209, lat: 28.6139 },
@@ -27,7 +25,7 @@ const SITES: readonly Site[] = [
   { id: 'chennai', lon: 80.2707, lat: 13.0827 },
   { id: 'hyderabad', lon: 78.4867, lat: 17.385 },
 ];
-/** The city ids. They also serve as host ids, because each host is named after its city. */
+/** The city ids, which also serve as host ids. */
 const CITIES = SITES.map(({ id }) => id);
 export const NORTH: readonly string[] = ['mumbai', 'delhi'];
 
@@ -50,19 +48,13 @@ export const NORTH_OFF = [
 ];
 export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
-/**
- * The most rupees that one city may approve from one wallet in payments that the other cities have not all confirmed
- * yet.
- */
+/** The most rupees that one city may pay from one wallet before all other cities have confirmed those payments. */
 export const LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 export const BATCH = 10 * SECOND;
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
-/**
- * The storage keys of the wallet, card and bank account that the clients Kabir and Divya share. `IN_WALLET` is the
- * wallet's initial balance.
- */
+/** The keys of the wallet, card and account that Kabir and Divya share. `IN_WALLET` is the wallet's initial balance. */
 export const WALLET = 'wallet';
 export const CARD = 'cards:family';
 export const ACCOUNT = 'neft:family';
@@ -140,10 +132,7 @@ const books = (way: Way, keys: KeySettings): ServiceSettings => ({
   raft: ELECTIONS,
 });
 
-/**
- * Creates an entry service in each city for one way of paying. Each runs on a single local host, so that a city can
- * still accept payments while it is cut off.
- */
+/** Creates an entry service in each city for one way of paying. Each has one local host, so it works while cut off. */
 const doors = (way: Way, keys: KeySettings): Record<string, ServiceSettings> =>
   Object.fromEntries(
     CITIES.map((city) => [

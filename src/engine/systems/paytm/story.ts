@@ -39,17 +39,11 @@ export const STORY_READINGS: Readings = {
 
 const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
-/**
- * A demo step that sets playback to real-time speed. The automatic speed control would slow playback down at every
- * retried request.
- */
+/** A demo step that sets real-time playback. The automatic speed would slow down at every retried request. */
 const realTime = step(0, { kind: 'speed', factor: 1 });
 const repair = { kind: 'repair' } as const;
 
-/**
- * Shared settings of the wallet demos. They start at 2 s, because by then every service has a leader, and no background
- * client is about to pay.
- */
+/** Shared settings of the wallet demos. At 2 s, every service has a leader and no background client is about to pay. */
 const WALLETS = { from: ms(2000), view: { service: 'wallet', key: WALLET }, host: 'delhi' };
 
 const FAMILY: readonly Ending[] = [
@@ -66,9 +60,7 @@ const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
 ];
 
-/**
- * A demo in which clients Kabir and Divya both pay. Divya waits until the southern side has had time to elect a leader.
- */
+/** A demo in which clients Kabir and Divya both pay. Divya waits so that the southern side can elect a leader. */
 const bothPay = (id: string, ...first: readonly TryStep[]) => ({
   id,
   ...WALLETS,

@@ -10,15 +10,9 @@ const inCut = { ...reads, from: 'partition', to: 'heal' } as const;
 const north = { ...inCut, site: NORTH };
 const south = { ...inCut, site: ['churchgate', 'mumbai-central', 'dadar'] };
 const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
-/**
- * Selects the reads made at the northern stations during the partition. Its first 500 ms are left out, to allow time
- * for failure detection or an election.
- */
+/** Selects the northern stations' reads during the partition, after 500 ms for failure detection or an election. */
 const noticed = { ...north, from: CUT.from + ms(500) };
-/**
- * Selects the reads sent from Dadar and the northern sites during the partition. It skips the first second, in which a
- * new leader may have to be elected.
- */
+/** Selects the partition's reads from Dadar and the north, except in its first second, when an election may occur. */
 const led = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;
@@ -80,8 +74,7 @@ export const CLAIMS = [
   cutAp('platform-ap-taken', 'platform-ok', 2),
   cutAp('platform-ap-six', 'boards-with-6', 5, AFTER_HEAL),
   cutAp('platform-ap-lost', 'platform-4-lost', 1),
-  // One write that changes a train's platform number fails, because the client that sends it (the station master) is on
-  // the minority side of the partition.
+  // One write of a train's platform number fails, because its client is on the minority side of the partition.
   cutCp('platform-cp-refused', 'platform-failed', 1),
   cutCp('platform-cp-four', 'boards-with-4', 5, AFTER_HEAL),
   // The majority side (three of five replicas) keeps answering, after an election if needed.

@@ -27,10 +27,7 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/**
- * The time in ms after the partition begins at which the demo continues. By then the other side of the partition has
- * announced a new arrival time for the train.
- */
+/** The demo resumes this many ms into the partition, once the other side has announced a new train arrival time. */
 const LATER = 7000;
 /** Delay in ms after the cut, long enough for the two northern replicas to have detected the partition. */
 const NOTICED = 300;
@@ -60,8 +57,7 @@ export const STORY: SystemStory = {
         step(0, { kind: 'strategy', name: 'say-how-old' }),
         cut(NORTH),
         step(LATER, kabirReads, 'try.say-how-old.1'),
-        // By now the partition has outlasted the 10 s staleness bound, so both sides refuse reads: each may have missed
-        // a write made on the other side.
+        // The partition has outlasted the 10 s staleness bound, so both sides refuse reads that might miss a write.
         step(11_500, kabirReads, 'try.say-how-old.2'),
       ],
       endings: [{ say: 'end.bounded' }],

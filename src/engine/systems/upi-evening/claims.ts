@@ -8,10 +8,7 @@ const payments = { operation: 'write' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
 export const OTHER_BANKS = [addressOf('*', 'mumbai'), addressOf('*', 'delhi')];
-/**
- * Selects the payments between the two banks that the partition does not affect. The time range runs from the first
- * timeout of any payment until 10 s after the partition heals.
- */
+/** Selects payments between the two unaffected banks, from the first timeout until 10 s after the partition heals. */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to: ms(110_000) };
 
 export const READINGS = {
@@ -48,42 +45,33 @@ const IN_THE_CUT = { at: ms(90_000) };
 export const CLAIMS = [
   whole('whole-answered', 'payment-availability', [0.99, 1], ALL_FINISHED),
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
-  // The median payment is expected to take the sum of three commits (24 to 28 ms each), two calls to banks, and nine
-  // messages (5 ms each).
+  // The median payment should take three commits (24 to 28 ms each), two bank calls and nine messages (5 ms each).
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // The partition lasts 30 s, but payments in its last 11 s succeed on a retry. So about 8 payments/s x 19 s = 152 are
-  // expected to time out.
+  // Payments in the last 11 s of the 30 s partition succeed on a retry, so about 8 per second x 19 s = 152 time out.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // About half of the payments that time out still complete later, namely those in which the unreachable bank is the
-  // payee's and not the payer's.
+  // About half of the timed-out payments still complete later: those in which the unreachable bank is the payee's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // The last payment resolves about 20 s after the partition heals. Its retry fails just before the heal, and the next
-  // retry comes after a backoff of 20 s.
+  // The last payment resolves about 20 s after the heal: a retry fails just before it, and the backoff is 20 s.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
-  // No money is created, even when measured during the partition: an amount that is debited but not yet credited is
-  // counted as in transit, so the total stays the same.
+  // No money is created, even during the partition: an amount debited but not yet credited counts as in transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),
   cut('rule-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
   // With growing pauses between polls, a client polls about four times per pending payment. That adds only an eighth to
   // the load, so uninvolved clients keep at least 97% availability.
   cutUnder('growing')('growing-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
-  // Over 100 clients with pending payments poll twice a second, which overloads the payment switch.
+  // Over 100 clients with pending payments poll twice a second, which overloads the service that routes payments.
   cutUnder('storm')('storm-others', 'bystander-availability', [0, 0.7], BYSTANDERS_FINISHED),
-  // Polls from about 60 clients with pending payments nearly saturate the leader, so runs vary widely. The range
-  // was measured, not derived.
+  // Polls from about 60 waiting clients nearly saturate the leader, so runs vary widely. The range is empirical.
   cutUnder('storm-breaker')('storm-breaker-others', 'bystander-availability', [0.45, 1], {
     ...BYSTANDERS_FINISHED,
     mean: [0.7, 1],
   }),
-  // The circuit breaker opens after 6 s. At 8 payments/s, about 48 payments time out before then. Afterwards few
-  // payments are sent to the bank, so few more time out.
+  // About 48 payments (8 per second for 6 s) time out before the circuit breaker opens, and few do afterwards.
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
-  // Under two-phase commit no client times out. If a bank has not voted yes within 6 s, the coordinator aborts the
-  // payment, whatever the bank replies later.
+  // Under two-phase commit no client times out: the coordinator aborts if a bank has not voted yes within 6 s.
   cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
-  // About one payment is left in doubt when the link is cut: 8 payments start per second, and in each a bank waits 140
-  // ms for the commit decision (8 × 0.14 ≈ 1).
+  // The cut leaves about one payment in doubt: 8 start per second, and each waits 140 ms for the commit decision.
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
   // The `hasty` strategy creates money: when the reply to a credit is lost, it refunds the payer although the payee was
@@ -92,8 +80,7 @@ export const CLAIMS = [
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('two-phase')('lost-two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // A bank that can handle 5 requests/s receives 8 per second for 60 s, so about 165 payments fail. About half of them
-  // were already debited, and must be refunded.
+  // A bank that handles 5 requests/s gets 8/s for 60 s, so about 165 payments fail. About half need a refund.
   wholeUnder('slow-bank')('slow-given-back', 'refunded', [50, 115], ALL_FINISHED),
   wholeUnder('slow-bank-limit')('limit-given-back', 'refunded', [0, 3], ALL_FINISHED),
 ];

@@ -49,7 +49,7 @@ const bankSites = BANKS.map((city): Site => {
 });
 
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
-/** The payment switch's processing time per message. */
+/** The time that the payment switch (the service that routes payments between banks) takes to process one message. */
 const WORK = ms(5);
 
 /**
@@ -97,12 +97,11 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 
 /** Schedules on which clients poll the status of a Pending payment. */
 export const CHECKS = {
-  // The official schedule (NPCI circular, April 2025, as reported): at most three checks, the first 90 s after the
-  // payment began. We assume 180 and 360 s for the others. `first` counts from the timeout at `DEADLINE`.
+  // The official schedule (NPCI circular, April 2025, as reported) allows three checks. Check 1 is 90 s into the
+  // payment; we assume 180 and 360 s for the others. `first` counts from the timeout at `DEADLINE`.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
-  // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (according to NPCI's
-  // report).
+  // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (per NPCI's report).
   storm: { first: ms(500), pause: ms(500), growth: 1, most: 1000 },
 } as const satisfies Record<string, Checks>;
 

@@ -31,8 +31,7 @@ const balanceOf = (friend: Friend) =>
 
 export const STORY_READINGS: Readings = {
   payments: { measure: 'requests', ...payments, unit: 'count' },
-  // The median latency. Using percentile 50.001 instead of 50 selects the higher of the two middle values when their
-  // count is even.
+  // The median latency. Percentile 50.001 selects the higher of the two middle values when the count is even.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   'meera-balance': balanceOf('meera'),
@@ -45,7 +44,9 @@ export const STORY_READINGS: Readings = {
   },
 };
 
-/** Closing sentences on whether money was conserved. None matches while a bank is down, as the total is unknown. */
+/**
+ * Closing sentences on whether money was conserved. No sentence applies while a bank is down, as the total is unknown.
+ */
 export const MONEY_ENDINGS: readonly Ending[] = [
   { if: [['money-created', 'is', 0]], say: 'end.money-conserved', continues: true },
   { if: [['money-created', '>=', 1]], say: 'end.money-created', continues: true },
@@ -62,10 +63,7 @@ const TAP = 500;
 const PENDING = pause(TAP + 17_000);
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };
-/**
- * Shared settings of the demos that follow one payment. They start at 3 s, by which time every service has elected a
- * leader.
- */
+/** Shared settings of the demos that follow one payment. They start at 3 s, when every service has a leader. */
 const ONE = { from: ms(3000), view: MEERA, host: 'bank-bengaluru-1' };
 
 export const STORY: SystemStory = {
@@ -83,7 +81,8 @@ export const STORY: SystemStory = {
         cut,
         step(TAP, pays('meera', 'divya'), 'try.pending.1'),
         PENDING,
-        // Repair the link just before the payment switch retries at 21 s; the client polls a second later.
+        // Repair the link just before the service that routes payments retries its call at 21 s. The client polls a
+        // second later.
         step(20_000, repair, 'try.pending.2'),
       ],
       endings: withBalances('end.pending'),

@@ -1,4 +1,4 @@
-/** Expected results: a faster network lowers CP's latency, but not its unavailability in a partition. */
+/** Expected results: a faster network lowers CP's latency, but does not make CP more available in a partition. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
@@ -40,15 +40,9 @@ const about = (time: number): Range => [
   Math.round(time * 900_000) / 1_000_000,
   Math.round(time * 1_100_000) / 1_000_000,
 ];
-/**
- * The expected availability of a site whose requests fail for the whole partition. Traffic runs for 59 s, of which 39 s
- * are outside the partition, and 39 / 59 = 0.66.
- */
+/** Expected availability of a site that fails throughout the partition: 39 of the 59 s of traffic lie outside it. */
 const OUTSIDE_PARTITION: Range = [0.65, 0.67];
-/**
- * The expected number of requests that Delhi's clients send during the partition: 33 to 35% of the 2,950 that they send
- * in the whole run.
- */
+/** The expected number of requests from Delhi during the partition: 33 to 35% of its 2,950 in the whole run. */
 const THOUSAND: Range = [970, 1035];
 /** Means "at least 800": the upper bound exceeds any run's request count. */
 const AT_LEAST_800: Range = [800, 12_000];

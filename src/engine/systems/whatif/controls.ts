@@ -27,8 +27,7 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // This slider applies a strategy by copying its settings instead of selecting it by name. A run can select only
-      // one strategy, and the `network` slider already selects one.
+      // This slider copies a strategy's settings, since a run can select only one strategy and `network` selects it.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

@@ -31,10 +31,7 @@ const delay = (fibre: string, min: Micros, max = min): Setting[] =>
 
 /** Assumed access latency of a 4G phone. */
 const PHONE = { kind: 'uniform', min: ms(18), max: ms(22) } as const;
-/**
- * Two clients that send requests only when the user tells them to. Both use `WALLET`, a wallet that the background
- * traffic also uses.
- */
+/** Two clients that send requests only on the user's command. They share `WALLET` with the background traffic. */
 const PHONES = india.clients.slice(0, 2).map((one) => ({ ...one, key: WALLET, access: PHONE }));
 const access = (min: Micros, max = min): Setting[] =>
   ['crowd', ...PHONES.map(({ id }) => `clients.${id}`)].flatMap((who) =>
@@ -86,7 +83,7 @@ export const whatif: Scenario = {
       ...delay('mumbai-bengaluru', 4200),
       ...delay('delhi-bengaluru', 8700),
     ],
-    // Every link takes 1 µs, the engine's smallest time step. This is physically impossible.
+    // Every link takes 1 µs, the engine's smallest time step: a physically impossible best case.
     nothing: [...access(1), ...INDIA_FIBRES.flatMap(({ id }) => delay(id, 1))],
     'low-satellites': SATELLITES_STAY_UP,
     // A geostationary satellite: 35,786 km up and back down takes light 239 ms.

@@ -20,18 +20,14 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /**
-   * A variant in which each post is read half a replication interval (plus the network delay) after it was written.
-   * Half the reads therefore miss the post.
-   */
+  /** Each post is read half a replication interval (plus network delay) after its write, so half the reads miss it. */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({
         path: `clients.${who}-*.follows.after`,
         value: ms(after),
       })),
-      // Stop writing posts at 100 s, so that every post is read before the run ends. Posts left unread would bias the
-      // measured share of stale reads.
+      // Stop posting at 100 s, since posts still unread when the run ends would bias the share of stale reads.
       postsEndAt(ms(100_000)),
     ],
   },
@@ -113,8 +109,7 @@ export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
   half('far-missing', [0.1, 0.9], [0.42, 0.58]),
-  // A read made 1 s after a post misses that post with probability 2/3 where replication runs every 3 s
-  // (`middle-missing`), and 19/20 where it runs every 20 s (`far-missing`).
+  // A read 1 s after a post misses it with probability 2/3 if replication runs every 3 s, and 19/20 if every 20 s.
   eventual('near-missing', 0),
   eventual('middle-missing', [0.48, 0.86], [0.58, 0.74]),
   eventual('far-missing', [0.84, 1], [0.9, 0.98]),
@@ -137,7 +132,6 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  // The partition heals at 90 s, but the next replication batch to distant regions is sent only at 100 s. So the
-  // replicas converge just over 10,000 ms after the heal.
+  // The heal is at 90 s, but distant regions get their next batch only at 100 s, so converging takes just over 10 s.
   routesStay('agreed', [10_000, 10_200]),
 ];

@@ -1,7 +1,4 @@
-/**
- * The scenario has five regions with one host each. Each region leads for its own users' posts and replicates them to
- * the other regions in batches.
- */
+/** Five regions have one host each. Each region leads for its own users' posts and replicates them in batches. */
 import { cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, NamedCut, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../scenario/types.ts';
@@ -63,8 +60,7 @@ const logOf = (home: string): ServiceSettings => ({
     reads: 'local',
     session: true,
   },
-  // This policy models DNS servers that withdraw their routes when they can reach no data centre: a replica refuses
-  // requests once 4 peers have been silent for 1 s.
+  // Like DNS servers that withdraw their routes when cut off, a replica refuses once 4 peers are silent for 1 s.
   policy: {
     off: true,
     every: ms(250),

@@ -3,10 +3,7 @@ import { step } from '../story.ts';
 import type { Action, SystemStory, Try, TryStep } from '../story.ts';
 import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
 
-/**
- * Distant regions receive a replication batch every 20 s. Demos start at 21 s, just after one batch, so that they end
- * before the next.
- */
+/** Distant regions get a replication batch every 20 s. Demos start just after one batch, to end before the next. */
 const from = ms(21_000);
 const { key } = ASHA;
 const posts: Action = {

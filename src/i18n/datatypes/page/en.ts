@@ -68,8 +68,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const { sum, one, many } = it;
   const adds = name === 'likes' || name === 'count';
   const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
-  // Where a button shows an abbreviated amount (`sign`), use that form in its accessible name too, because the
-  // accessible name must contain the visible text.
+  // A button's accessible name must contain its visible text, so use the abbreviated amount (`sign`) where shown.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -71,8 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
   const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
-  // For minutes and platforms, accessible names use the abbreviated format that is visible on screen (`sign`), because
-  // a button's accessible name must contain its visible text.
+  // A button's accessible name must contain its visible text, so use the abbreviated amount (`sign`) where shown.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -71,8 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one } = it;
   const { sign, button, which, let: lets, read = 'देखिए' } = { ...BRIEF[name], ...terms };
-  // For minutes and platforms, accessible names use the abbreviated format that is visible on screen (`sign`), because
-  // a button's accessible name must contain its visible text.
+  // A button's accessible name must contain its visible text, so minutes and platforms use the short form, `sign`.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {
@@ -144,10 +143,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/**
- * Replacement texts for AP mode with bounded staleness. A replica that is too stale refuses requests, so the mode's
- * usual name, "Always answer", would be false.
- */
+/** Texts for AP mode with bounded staleness. A stale replica may refuse, so the name "Always answer" would be false. */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

@@ -13,10 +13,7 @@ export const asShipped = {
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
-  /**
-   * In the table that compares our defaults with the real systems' defaults, the heading of whichever column is
-   * currently in effect.
-   */
+  /** The heading of the column in effect, in the table that compares our defaults with those of the real systems. */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** Marks a behaviour of the real system that no setting can reproduce. */

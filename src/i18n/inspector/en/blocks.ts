@@ -5,7 +5,7 @@ interface Event {
   readonly place: string;
   /** The names of all replicas at which the event happened. */
   readonly places: string;
-  /** The name of the operation. */
+  /** The display name of the client operation that the event is about. */
   readonly what: string;
   readonly height: number;
   readonly round: number;

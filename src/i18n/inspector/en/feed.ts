@@ -12,7 +12,6 @@ interface About extends At {
   readonly what: string;
 }
 interface Calling extends About {
-  /** The name of the service being called. */
   readonly other: string;
 }
 /** Parameters of an event that several replicas logged. */

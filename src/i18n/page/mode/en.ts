@@ -28,10 +28,7 @@ export const en = {
     notAllHear: 'No cable is cut, but not every replica hears every other.',
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,
-    /**
-     * The message for a partition that cuts off only sites with no replica, so that all replicas can still reach each
-     * other.
-     */
+    /** The message for a partition that cuts off only sites without replicas, so all replicas stay connected. */
     stranded: (p: { names: string; many: boolean }) =>
       `${isCutOff(p.names)} Whoever is there reaches no replica.`,
     cpOneSide: (p: { cut: string; without: string }) =>

@@ -3,7 +3,7 @@ import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi.ts';
 import type { ModeMessages } from './en.ts';
 
-/** Fallback subject when no partition side has a name. */
+/** The Hindi word for "network", used as the sentence's subject when no side of the partition has a name. */
 const NETWORK = 'नेटवर्क';
 const apart = (cut: string): string => (cut === NETWORK ? 'नेटवर्क कट गया है।' : isApart(cut));
 

@@ -193,10 +193,7 @@ export const en = {
     silent: (p: { n: number }) => `${p.n} ${p.n === 1 ? 'replica' : 'replicas'} silent`,
     differ: 'differ',
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
-    /**
-     * In the case study of train departure boards, the map shows this in place of a board's value when its replica
-     * refuses reads.
-     */
+    /** Shown on the map in place of a train departure board's value when its replica refuses reads. */
     wait: 'Wait',
     noCopy: 'no replica',
     city: (p: { place: string; copies: number; tellings: string }) =>

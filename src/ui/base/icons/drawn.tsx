@@ -13,10 +13,7 @@ const ABOVE = 450;
 const BELOW = 200;
 const KNOWN = new RegExp(`(${Object.keys(DRAWN).join('|')})`);
 
-/**
- * Renders `text`, replacing the few Hindi words in `DRAWN` with SVG outlines so that they show without a Hindi font.
- * Screen readers still get the plain text.
- */
+/** Renders `text`, drawing the Hindi words in `DRAWN` as SVG so they need no Hindi font. Screen readers get the text. */
 export function DrawnText({ text }: { readonly text: string }) {
   return text.split(KNOWN).map((part, i) => {
     return part in DRAWN ? <DrawnWord key={i} word={part as keyof typeof DRAWN} /> : part;

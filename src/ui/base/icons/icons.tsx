@@ -28,7 +28,6 @@ const line = {
 
 export type MarkKind = 'paid' | 'checked' | 'failed' | 'declined' | 'pending' | 'sent';
 
-/** The shape for an operation's outcome, in a 24 x 24 box. */
 export function MarkShape({ kind }: { readonly kind: MarkKind }) {
   switch (kind) {
     case 'paid':
@@ -102,10 +101,7 @@ export function OutcomeMark({ kind }: { readonly kind: MarkKind }) {
 
 export type Track = 'fits' | 'contradicts' | 'unknown';
 
-/**
- * Icon for the linearizability result: a single track (holds), a crossed-out fork (violated) or a dashed ring
- * (unknown).
- */
+/** Icon for linearizability: a single track (holds), a crossed-out fork (violated) or a dashed ring (unknown). */
 export function TrackIcon({ kind }: { readonly kind: Track }) {
   return (
     <Icon width={44} height={44} className="track-icon">

@@ -1,7 +1,4 @@
-/**
- * A hook for panels that cover the page. Like `dialog.showModal()`, it makes the content underneath inert and closes
- * the panel on Escape, but the header's links stay usable.
- */
+/** Like `dialog.showModal()`, makes the page under a panel inert and closes on Escape, but the header stays usable. */
 import { useEffect } from 'react';
 import { useActions } from '../context.ts';
 

@@ -28,10 +28,7 @@ const loadPresenterView: Load<ComponentType> = async () =>
 const loadHops: Load<ComponentType> = async () =>
   (await import('../caption/hop-caption.tsx')).HopCaption;
 
-/**
- * Lazy-loads the guided intro's questions that ask the user to predict an outcome. They are not used in presenter view,
- * which has its own.
- */
+/** Lazy-loads the guided intro's prediction questions. Presenter view has its own questions and does not use these. */
 const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
 
 export function Bar() {
@@ -109,8 +106,7 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // For these two prompts, a wide screen highlights the real pay button or mode selector. The bar's own button would
-  // duplicate it, so it is shown only on phones.
+  // For these prompts, only phones show the bar's button. Wide screens highlight the real pay or mode control.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);

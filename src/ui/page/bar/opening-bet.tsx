@@ -24,8 +24,7 @@ function betAt({ openingStep, asked, facts }: OpeningState): Bet | null {
   if (!facts) return null;
   if (openingStep === 'refused') {
     const outcome = facts.asha?.outcome ?? null;
-    // `right` is the correct answer when the user is asked to predict whether the payment succeeds. It is null while
-    // the payment is in progress, or if its outcome is unknown.
+    // The correct answer to "Will the payment succeed?". Null while it is in progress or if its outcome is unknown.
     const right = outcome === null || outcome === 'unknown' ? null : outcome === 'ok';
     return { ask: 'paid', isOpen: outcome === null, options: [true, false], right };
   }

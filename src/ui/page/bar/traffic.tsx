@@ -18,8 +18,7 @@ export function TrafficChoice() {
   const room = useScreen((state) => state.room);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Use the number of background clients set on the run, if there is one. The scenario's number catches up with it
-      // only after the run has been replayed.
+      // Prefer the run's number of background clients, because the scenario's is updated only after a replay.
       scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),
@@ -38,8 +37,7 @@ export function TrafficChoice() {
         onBlur={() => (pointed.current = false)}
         onChange={({ target }) => {
           setTraffic(target.value as TrafficLevel);
-          // After a choice made with the pointer, take the focus off the dropdown. Otherwise the keys sent by a
-          // presentation remote would change the traffic level.
+          // After a pointer choice, drop the focus, or a presentation remote's keys would change the traffic level.
           if (pointed.current) target.blur();
         }}
       >

@@ -18,7 +18,7 @@ export function BugBanner() {
   const apps = useSystems();
   const names = useEverySystem(namesIn);
   const bugs = names === '' ? [] : names.split(' ');
-  // Remember that a bug was enabled, so that screen readers are told when it is removed.
+  // Remember that an injected bug was enabled, so that screen readers are told when it is removed.
   const [wasBroken, setWasBroken] = useState(false);
   if (names !== '' && !wasBroken) setWasBroken(true);
   const locked = useApp((state) => state.lock !== 'none');
@@ -27,8 +27,7 @@ export function BugBanner() {
       const changes = disableBugsChanges(store.getState().run);
       if (changes.length > 0) actions.tune(changes);
     }
-    // The clicked button disappears along with the banner, so move the keyboard focus to the first button of the
-    // control bar.
+    // The clicked button disappears with the banner, so move the focus to the control bar's first button.
     document.querySelector<HTMLElement>('.bar button')?.focus({ preventScroll: true });
   };
   return (

@@ -11,10 +11,7 @@ import { useActions, useApp, useShell, useMessages } from '../../base/context.ts
 import { useLazy } from '../../base/lazy.ts';
 import { captionText } from '../../text/caption-text.ts';
 
-/**
- * When the user steps through messages one at a time, a step with nothing to describe is skipped automatically after
- * this delay.
- */
+/** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */
 const SKIP_DELAY_MS = 250;
 
 /** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
@@ -65,10 +62,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /**
-   * Remembers the latest text shown and the playhead at which it appeared. While the playhead is still there, playback
-   * does not advance by itself, so that the user can read the text.
-   */
+  /** The latest text shown and its playhead. Playback does not auto-advance from there, so the user can read the text. */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {
@@ -76,8 +70,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record a new sentence or caption immediately, without waiting for the simulation frame that belongs to it. The
-    // user may press Next before that frame arrives.
+    // Record a new sentence or caption at once, since the user may press Next before its simulation frame arrives.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

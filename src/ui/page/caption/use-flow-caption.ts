@@ -1,10 +1,7 @@
 import { useApp } from '../../base/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/**
- * The caption for a scenario with multi-step payments. It describes the selected payment's stage, or else which
- * services are reachable. Null if there is nothing to describe.
- */
+/** A caption describing the selected multi-step payment's stage, or else which services are reachable. May be null. */
 export function useFlowCaption(): string | null {
   const speech = useFlowWords();
   const trail = useTrail();

@@ -42,8 +42,7 @@ function NameByInterventions(
   const { run, onScreen, catalogues } = props;
   const context = useCreateTimelineText(catalogues);
   const { interventions } = run;
-  // Name the branch by its interventions alone, by copying everything else from the run on screen. The branch's mode or
-  // strategy is already displayed next to the name.
+  // Name the branch by its interventions alone, because its mode or strategy is already shown next to the name.
   return branchDisplayName(context, onScreen, {
     name: null,
     run: { ...onScreen, interventions },

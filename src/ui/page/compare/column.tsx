@@ -25,7 +25,7 @@ interface ColumnProps {
   readonly says: CompareMessages;
   readonly index: number;
   readonly of: number;
-  /** The branch's name if the compared runs have different interventions, otherwise null. */
+  /** The name of this run's branch, if the compared runs differ in their interventions. Otherwise null. */
   readonly future: ReactNode;
 }
 

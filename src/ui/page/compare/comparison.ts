@@ -43,20 +43,14 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
 
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
-  /**
-   * The number of groups into which the latest partition split the network. 0 if there was no partition, or if one of
-   * the groups has had no request yet.
-   */
+  /** The number of sides of the latest partition. 0 if there was none, or if a side has had no request yet. */
   readonly sides: number;
   readonly available: readonly number[];
-  /** The lowest availability among the runs listed in `available`. */
+  /** The lowest availability among the runs in `available`, which lists those whose availability is graded good. */
   readonly worstAvailable: Availability | null;
   /** Each run's availability, on its worst side if there was a partition. */
   readonly lowest: readonly Availability[];
-  /**
-   * Indices of the register runs that are linearizable, and of the CRDT runs that converged. Null if there are no runs
-   * of that type.
-   */
+  /** Indices of the linearizable register runs, and of the converged CRDT runs. Null if there are no runs of the type. */
   readonly linearizable: readonly number[] | null;
   readonly converged: readonly number[] | null;
   readonly fastest: readonly number[];
@@ -104,8 +98,7 @@ export function winnersOf(
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {
-    // `sides` is the number of sides of the partition. Keep it at 0 until every side has had a request, so that the
-    // headline does not claim availability "on both sides" too early.
+    // The number of partition sides, or 0 until each has had a request, so "on both sides" is not claimed too early.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,

@@ -35,11 +35,9 @@ export function ComparisonHeader(props: {
     ?.find(({ id }) => id === tryId)
     ?.steps.some(({ action }) => action?.kind === 'invoke');
   const tryBar = useLazy(isTry ? loadTryBar : null);
-  // The caption names the first of the compared runs, because a presenter's remote steps through the events of that run
-  // only.
+  // The caption names the first compared run, because a presenter's remote steps through only that run's events.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
-  // The header says which run did best only if the comparison is fair: the runs differ in configuration (`systems`),
-  // but have the same interventions (`hands`) and seed.
+  // Name a winner only if the runs differ in configuration but have the same interventions (`hands`) and seed.
   const comparable = differ.systems && !differ.hands && !differ.seeds;
   const headline = useEverySystem((apps) =>
     comparable ? headlineOf(shell, text, statesOf(apps)) : null,

@@ -71,7 +71,7 @@ function Group(props: {
   );
 }
 
-/** Characters that fit the default label column. */
+/** The number of characters that fit in the label column at its default width. */
 const SHORT_LABEL = 12;
 
 function Bar(props: {

@@ -1,7 +1,4 @@
-/**
- * A React context with the common scales of the bar charts in the side-by-side view. It is a context of its own, so
- * that a change of scale does not re-render the maps.
- */
+/** The shared scales of the side-by-side bar charts. A separate React context keeps changes from re-rendering maps. */
 import { createContext, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { useEverySystem } from '../../base/systems.ts';

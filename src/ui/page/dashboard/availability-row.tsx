@@ -51,10 +51,7 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-/**
- * Returns the label for the clients on one side of a partition: the side's name, or "All clients" if no other side has
- * any clients.
- */
+/** The label for the clients on one side of a partition: the side's name, or "All clients" if it is the only side. */
 function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
   const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
   return asked.length === 1 && asked[0]!.name === side.name
@@ -98,7 +95,7 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
   const figures = period.sides.map(availabilityText);
   if (new Set(figures).size > 1) {
     const names = period.sides.map(({ name }) => sideName(words, scenario, [name]));
-    // If the partition sides' names do not fit, list only their figures.
+    // If the names of the partition's sides do not fit, list only each side's availability.
     if (names.join('').length > NAMES_THAT_FIT) return figures.join(' · ');
     return names.map((name, index) => (
       <Fragment key={name}>
@@ -141,15 +138,11 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // The availability figures reset whenever a link is cut, even if no partition results. After such a reset, their
-  // caption must say "since the cut".
+  // Availability figures reset at every cut, even without a partition, so the caption must then say "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
-/**
- * Chooses the status word shown under an availability percentage. It is based on recent requests, because the overall
- * percentage is slow to reflect a crash.
- */
+/** Chooses the status word under an availability percentage. It uses recent requests, to reflect a crash quickly. */
 function statusOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
   const { recent } = share;
   const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);
@@ -160,8 +153,7 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
     };
   const word = messages.grades[grade];
   if (grade !== availabilityGrade(share)) return { grade, word: messages.now({ grade: word }) };
-  // The figure is the percentage of requests answered. Followed by the status word alone, "24 % unavailable" would
-  // suggest that 24 % failed, so use "24 % answered, so unavailable" instead.
+  // The figure is the share answered, so "24 % unavailable" would mislead. Say "24 % answered, so unavailable".
   const isSomePercent = share.closed >= COUNTS_BELOW && 100 * share.answered >= share.closed;
   return grade === 'bad' && isSomePercent ? { grade, ...messages.fewAnswered } : { grade, word };
 }

@@ -19,10 +19,7 @@ export interface DashboardCurve {
   readonly label?: string;
 }
 
-/**
- * The y positions of the chart's zero line and top line, in percent from the top. They stop short of the edges to leave
- * room for the width of the stroke.
- */
+/** The y positions of the chart's zero and top lines, in percent from the top. They are inset to fit the stroke. */
 const RANGE = [95, 7];
 
 export const greatest = (...lists: readonly (readonly ChartPoint[])[]): number =>
@@ -34,7 +31,7 @@ export function DashboardChart(props: {
   readonly curves: readonly DashboardCurve[];
   /** The y axis maximum, before rounding up. */
   readonly max: number;
-  /** Formats the y axis maximum. Null hides the scale, when nothing is measured. */
+  /** Formats the y axis maximum. Null hides the scale, for when nothing has been measured. */
   readonly topLabel: ((value: number) => string) | null;
 }) {
   const { view, curves } = props;

@@ -11,7 +11,7 @@ import { GradeMark } from './grade-mark.tsx';
 import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
 import type { DashboardView } from './view.ts';
 
-/** Minimum top of the y axis, so that a single violation does not fill the chart. */
+/** The y axis always reaches at least this value, so that a single violation does not fill the chart. */
 const LEAST_MAX = 4;
 
 const COLOURS = {

@@ -21,8 +21,7 @@ export function DashboardPlace() {
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],
   );
-  // `attempt` changes with every intervention. If the dashboard's code failed to load, that change makes `useLazy` try
-  // again.
+  // `attempt` changes with every intervention, which makes `useLazy` retry if the dashboard's code failed to load.
   const attempt = useApp(({ run }) => run.interventions.length);
   const loaded = useLazy(loadDashboardView, reportLoadFailure, attempt);
   return <div className="dashboard-place">{loaded && <loaded.Dashboard says={loaded.says} />}</div>;

@@ -41,8 +41,8 @@ function useView(messages: DashboardMessages): DashboardView {
     ]),
   );
   return useMemo(() => {
-    // The dashboard also plots the same run simulated under another consistency mode (`other`). `lead` is how far that
-    // simulation is ahead of the displayed run, in playback time. It is negative if it is behind.
+    // The dashboard also plots the run under another mode (`other`). `lead` is how far that simulation is ahead of the
+    // displayed run, in playback time; negative if it is behind.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

@@ -23,8 +23,7 @@ export function LatencyRow({ view }: { readonly view: DashboardView }) {
   const { metrics, other } = view;
   const { latency: text } = view.says;
   const { p50, p99 } = metrics.writeLatency;
-  // Detect the case in which no recent write has succeeded. The latency quantiles cover the whole run, so on their own
-  // they would still look healthy.
+  // Check whether no recent write has succeeded, since the latency quantiles span the whole run and would hide that.
   const recent = recentSeconds(metrics);
   const isBusy = sumAvailability(recent.flatMap(({ requests }) => requests)).closed >= COUNTS_BELOW;
   const isPast = p50 !== null && isBusy && recent.every(({ writeP50 }) => writeP50 === null);

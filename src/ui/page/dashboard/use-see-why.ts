@@ -3,18 +3,14 @@ import type { Metrics } from '../../../worker/shared/metrics.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useScoreboard } from '../../base/scoreboard.ts';
 
-/**
- * Returns the click handler that explains the run's consistency result. It opens the list of overdrawn accounts if
- * there are any, and the "See why" panel otherwise.
- */
+/** Returns a click handler that opens the list of overdrawn accounts, or the "See why" panel if there are none. */
 export function useSeeWhy(metrics: Metrics): () => void {
   const { app, screen } = useShell();
   const scenario = useApp((state) => state.scenario);
   const { rows } = useScoreboard(undefined);
   return () => {
     if (!isOverdrawn(scenario, metrics) || rows.length === 0) return app.actions.openPanel('why');
-    // Clear the metric selected in the `cases` panel, so that the panel opens on its default view: the list of
-    // overdrafts.
+    // Clear the metric selected in the `cases` panel, so that it opens on its default view, the list of overdrafts.
     screen.setState({ cases: null });
     app.actions.openPanel('cases');
   };

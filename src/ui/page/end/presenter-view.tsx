@@ -75,10 +75,7 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
   return null;
 }
 
-/**
- * Shows the payment latency under CP and under AP when there is no partition. It is hidden from screen readers, because
- * the caption has the same text.
- */
+/** Shows CP and AP payment latency without a partition. Hidden from screen readers, as the caption has the same text. */
 function Price({ says: text }: { readonly says: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));

@@ -178,10 +178,7 @@ function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
   );
 }
 
-/**
- * A note shown when a client or replica displays a stale value but no read has returned one. It explains why this is
- * not yet a consistency violation.
- */
+/** Explains why a stale value on a client or replica is not yet a violation: no read has returned a stale value. */
 export function StaleNote({ tongue: context }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;

@@ -61,8 +61,7 @@ export function LessonBar() {
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
-  // A guided talk (`progress.talk`) draws its steps from several lessons, so count progress over the talk's own list of
-  // steps (`stops`).
+  // A guided talk draws its steps from several lessons, so count progress over the talk's own steps (`stops`).
   const stops = stopsOf(progress.talk);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   // Split the title at the colon; narrow screens show only the first part.
@@ -97,8 +96,7 @@ export function LessonBar() {
         ref={button}
         type="button"
         className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
-        // The first click may turn this button into a Skip button (`skips`). Ignore the second click of a double click
-        // then, or it would skip what the first click started.
+        // A click may turn this into a Skip button (`skips`), so ignore the second click of a double click on it.
         onClick={({ detail }) => (detail < 2 || !skips) && player.on()}
       >
         {label}

@@ -85,10 +85,7 @@ function belowOf({ step, progress: { phase } }: StepProps) {
   return step.exercise.answers ? 'desk' : 'task';
 }
 
-/**
- * How the lesson step shows the clients' controls: `free` if the learner may use them, `watched` if they are read-only,
- * or `idle` if the step does not involve them.
- */
+/** How the step shows the clients' controls: usable (`free`), read-only (`watched`), or not involved (`idle`). */
 function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
   if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))

@@ -10,10 +10,7 @@ import { Tick } from '../../panels/learn/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-/**
- * Returns text that says which CAP properties (consistency, availability) are violated by one of the executions in the
- * lesson exercise on the CAP proof.
- */
+/** Says which CAP properties (consistency, availability) one execution in the CAP proof exercise violates. */
 function lostIn({ oneStory, refused }: ProofWorld, { words, says }: StepProps['tongue']): string {
   const messages = says.desk;
   const names = refused.map((id) => personName(words, id));
@@ -30,8 +27,7 @@ export function ReplyExercise({ tongue, progress }: StepProps) {
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
-  // The learner's choices so far for the exercise's two replies. Once both are chosen, they are stored in the lesson's
-  // progress instead.
+  // The learner's unfinished choice of two replies. Once both are chosen, they move to the lesson's progress.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
   const exercise = progress.marks[progress.step]?.desk;
   const judged = exercise?.judged ?? [];

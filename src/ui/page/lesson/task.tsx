@@ -17,7 +17,7 @@ import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
 const HINT_AFTER_MS = 60_000;
-/** "Try all" is offered from this many setting combinations; fewer are quicker to try manually. */
+/** The minimum number of setting combinations at which "Try all" is offered. Fewer are quicker to try by hand. */
 const WORTH_TRYING = 5;
 
 export function LessonTask(props: StepProps) {

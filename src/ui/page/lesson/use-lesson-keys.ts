@@ -1,7 +1,4 @@
-/**
- * Keyboard shortcuts during a lesson: Enter presses the main button, a digit chooses an answer, and the buttons of a
- * presentation remote go to the next or previous step.
- */
+/** Lesson shortcuts: Enter presses the main button, a digit picks an answer, and a presentation remote changes step. */
 import { useEffect } from 'react';
 import { stepOf } from '../../../store/lesson/progress.ts';
 import { useShell } from '../../base/context.ts';

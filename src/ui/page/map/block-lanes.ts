@@ -28,10 +28,7 @@ function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
   return path.toReversed();
 }
 
-/**
- * Groups the replicas into the rows of the blockchain view. Two replicas share a row if they receive messages from the
- * same hosts and their chains have not forked.
- */
+/** Groups replicas into the blockchain view's rows: those that hear the same hosts and have not forked share a row. */
 function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
   const sideOf = (host: string): string =>
     JSON.stringify([
@@ -81,10 +78,7 @@ function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
 
 type Network = Pick<RunSummary, 'groups' | 'faults'>;
 
-/**
- * Lays out the tree of blockchain blocks in rows, one for each group of hosts that follow the same chain. Rows are
- * sorted from top to bottom by the mean `rankOf` of their hosts.
- */
+/** Lays out the blocks in one row per group of hosts on the same chain, sorted top-down by the hosts' mean `rankOf`. */
 export function blockLanes(
   tree: BlockTree,
   network: Network,

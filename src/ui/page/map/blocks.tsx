@@ -15,10 +15,7 @@ import type { BlockLanes, Lane } from './block-lanes.ts';
 import type { DataTag } from './data-tags.ts';
 import './blocks.css';
 
-/**
- * Builds a badge for each replica's label on the map. The badge shows the replica's vote count or its chain height, or
- * says "Byzantine".
- */
+/** Builds a badge for each replica's label on the map, showing its vote count, its chain height or "Byzantine". */
 export function blockTags(
   says: BlockMessages,
   { blockTree }: RunSummary,
@@ -31,8 +28,7 @@ export function blockTags(
     const replica = here.find(({ isByzantine }) => isByzantine) ?? here[0];
     if (!blockTree || !replica) return [];
     const { host, tally, tip, isByzantine } = replica;
-    // On a small map, give a badge only to Byzantine replicas. The separate blockchain diagram already shows the votes
-    // and chain heights.
+    // On a small map, only Byzantine replicas get a badge; the blockchain diagram already shows votes and heights.
     if (isSmall && !isByzantine) return [];
     const [tone, text] = isByzantine
       ? (['bad', says.byzantine] as const)
@@ -45,20 +41,14 @@ export function blockTags(
 
 /** Minimum number of columns, so that a short chain's blocks are not stretched. */
 const COLUMNS = { wide: 14, short: 8 };
-/**
- * Each block is labelled with its height only if the blockchain strip has at most this many columns, for each size of
- * strip.
- */
+/** For each size of the blockchain strip, the most columns at which blocks are still labelled with their height. */
 const NUMBERED = { wide: 22, short: 10 };
 /** The width, in columns of the blockchain strip, of the vote count shown beside a block that is being voted on. */
 const TALLY_COLUMNS = 4;
 
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
-/**
- * The name for one row of the blockchain diagram: the cities of the hosts on that fork. If the row has only one of a
- * city's several hosts, that host's name is used instead.
- */
+/** Names a fork in the blockchain diagram after its hosts' cities, or after its only host if that city has several. */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts
@@ -77,8 +67,7 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // Estimate the writes lost when this blockchain fork was discarded. `lostWrites` lists the losses of all forks, so
-  // cap its length at the number of writes in this fork's blocks.
+  // `lostWrites` covers all discarded forks, so estimate this fork's losses by capping it at the fork's own writes.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),
@@ -92,17 +81,13 @@ function latitudeOf({ hosts, sites }: Scenario, host: string): number {
   return sites.find(({ id }) => id === site)?.lat ?? 0;
 }
 
-/** The range of block heights shown: `count` columns starting at height `first`. */
 interface Columns {
   readonly first: number;
   readonly count: number;
   readonly isNumbered: boolean;
 }
 
-/**
- * Chooses the range of block heights to draw: the newest heights, plus as many older ones as are needed to show where
- * the chain forked.
- */
+/** Chooses the block heights to draw: the newest, plus as many older ones as are needed to show the fork. */
 function columnsOf({ trunk, lanes }: BlockLanes, size: keyof typeof COLUMNS): Columns {
   const last = Math.max(0, ...lanes.map(endOf));
   const fork =
@@ -221,7 +206,7 @@ function Blocks(
         data-writes={writes > 0 || undefined}
         style={{ gridRow: props.gridRow, gridColumn: height - first + 1 }}
       >
-        {/* A block fits one label, so the initials of the clients that paid in it replace its height. */}
+        {/* A block has room for one label, so show the initials of the clients that paid in it instead of the block height. */}
         {phones.length > 0 ? (
           <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join('')}</b>
         ) : (

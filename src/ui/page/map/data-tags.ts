@@ -1,7 +1,4 @@
-/**
- * Badges beside replica labels on the map: partial sums, overdrafts, overdue calls, circuit breakers and money in
- * flight.
- */
+/** Badges beside the map's replica labels: partial sums, overdrafts, overdue calls, circuit breakers, money in flight. */
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -23,10 +20,7 @@ export interface DataTag {
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
 
-/**
- * Writes the displayed value as a sum of its initial value and each host's acknowledged writes, such as "100 + 20 − 5 =
- * 115". Returns null if there are too few terms to add up.
- */
+/** Shows a value as its start plus each host's acknowledged writes ("100 + 20 − 5 = 115"). Null if too few terms. */
 export function sumText(
   { words, scenario }: FlowWords,
   { contributions = {} }: RunSummary,
@@ -76,10 +70,7 @@ function linkTags(
   });
 }
 
-/**
- * True if the map is too crowded to show request queues on a small screen. That is so if it shows multi-step payments,
- * or if several replicas share one label.
- */
+/** True if a small map has no room for request queues: it shows multi-step payments, or replicas share a label. */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -162,8 +153,7 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // Give each host a badge with the sum of the writes that it accepted. Omit these badges on a small map that needs
-    // the room to show request queues.
+    // Give each host a badge with the sum of the writes it accepted, unless a small map needs the room for queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -176,8 +166,7 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // True if a replica earlier in the list is below zero on exactly the same keys, so that a badge here would repeat
-      // that replica's badge.
+      // True if an earlier replica is below zero on exactly the same keys, so a badge here would repeat its badge.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey

@@ -60,8 +60,7 @@ export function dotsOf({
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // If messages are shown with their protocol names (`named`), do not label a request between replicas with the
-        // client's operation. It gets its protocol name instead.
+        // With `named`, a request between replicas is labelled with its protocol name, not with the operation.
         const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }

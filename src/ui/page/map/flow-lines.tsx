@@ -1,7 +1,4 @@
-/**
- * Draws lines on the map for traffic that the moving message dots cannot show: the requests made in the last second,
- * and calls between services that are still unanswered.
- */
+/** Draws map lines for what message dots cannot show: the last second's requests, and unanswered service calls. */
 import type { Point } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';

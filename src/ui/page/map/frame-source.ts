@@ -1,7 +1,4 @@
-/**
- * Supplies the simulation frames that the map's canvas painter asks for on every animation frame. It reads the store
- * without subscribing to it.
- */
+/** Supplies a simulation frame to the map's canvas on each animation frame, reading the store without subscribing. */
 import type { OperationRecord } from '../../../engine/index.ts';
 import { userOperations } from '../../../store/run/recounts.ts';
 import type { App, FlightFrame } from '../../../store/state/app.ts';
@@ -32,8 +29,7 @@ export function createFrameSource(
     if (!frame) return null;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
     const cutNow = Object.keys(slice.cuts).length;
-    // The map marks each lost message with a cross. Clear the crosses after a seek backwards or after a link is
-    // repaired, because they could then be mistaken for cut links.
+    // After a seek back or a repair, clear the crosses that mark lost messages, or they could look like cut links.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;
       repairedAt = frame.time < last ? -1 : frame.time;
@@ -46,8 +42,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Label each message with its type when paused, or in slow motion unless the run has multi-step transactions or
-    // per-host totals to show. Never label them in the guided intro.
+    // Outside the guided intro, label each message with its type when paused. Also do so in slow motion, unless the run
+    // has multi-step transactions or per-host totals to show.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

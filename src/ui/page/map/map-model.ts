@@ -33,17 +33,14 @@ export type MapState = Pick<
   State,
   'scenario' | 'slice' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
 > & {
-  /** True while a lesson's quiz answer is pending, so the map must not reveal which replicas refuse requests. */
+  /** True while a lesson waits for the user's prediction. The map must then not reveal which replicas refuse requests. */
   readonly betting?: boolean;
 };
 
 /** Maximum number of client pins; more would cover the map. */
 const MAX_PINS = 8;
 
-/**
- * Builds what the map shows. `replicas` covers all services, and is empty before the first frame. `short` abbreviates
- * place names.
- */
+/** Builds what the map shows. `replicas` spans all services (empty before the first frame). `short` shortens names. */
 export function mapModel(
   words: Messages,
   state: MapState,
@@ -97,16 +94,10 @@ function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): re
   return all.filter((sign) => (sign.copies ?? [sign]).some(matters));
 }
 
-/**
- * Dummy text from which the width of a replica's value label is computed, so that the width does not depend on the text
- * that clients write.
- */
+/** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
 const SIGN_ROOM = '0'.repeat(6);
 
-/**
- * The steps of the guided intro during which the map does not mark the replicas that refuse requests, because the user
- * is about to be asked to predict that.
- */
+/** The intro steps in which the map does not mark refusing replicas, because the user is about to predict them. */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
 function showsRefusals({ openingStep, facts, betting }: MapState): boolean {

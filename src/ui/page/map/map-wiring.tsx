@@ -139,8 +139,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
         onView={(next) => screen.setState({ view: next })}
         wholeMap={words.map.wholeMap}
         seaName={words.map.sea}
-        // The map rereads its colours when this string changes. It includes `room` (true in presenter view), because
-        // presenter view forces the light theme.
+        // The map rereads its colours when this changes. Presenter view (`room`) forces the light theme.
         theme={`${state.theme} ${room}`}
         reducedMotion={state.reducedMotion}
         canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}

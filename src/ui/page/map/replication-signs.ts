@@ -1,4 +1,4 @@
-/** Adds to a replica's value label whether it is primary or follower, and its replication lag. */
+/** Adds a replica's role (primary or follower) and its replication lag to its value label on the map. */
 import type { ReplicationLag } from '../../../engine/internal.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { SignModel } from '../../../render/map-model.ts';
@@ -110,8 +110,7 @@ export function withReplication(
   const { lines, room } = short
     ? brief
     : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
-  // `above` is the label's visible text above the status lines. The status is inserted right after it in the accessible
-  // name, so that screen readers follow the visual order.
+  // In the accessible name, put the status right after the text shown above it, so that it follows the visual order.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {

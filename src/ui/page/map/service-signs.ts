@@ -13,16 +13,10 @@ import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { ownerOf } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 
-/**
- * Dummy text used to size a replica's compact label on the map, so that the label keeps the same width when the number
- * in it changes.
- */
+/** Dummy text that sizes a replica's compact map label, so that its width stays the same when its number changes. */
 const ROOM = '0'.repeat(7);
 
-/**
- * True if the displayed service coordinates multi-step transactions and cut links separate `host` from all of that
- * service's replicas.
- */
+/** True if the displayed service coordinates multi-step transactions and `host` is cut off from all its replicas. */
 function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boolean {
   const { isFlow, settings } = focusOf(scenario);
   const siteOf = (id: string): string => scenario.hosts.find((one) => one.id === id)!.site;
@@ -32,10 +26,7 @@ function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boole
   return isFlow && reached!.length === 1;
 }
 
-/**
- * Adjusts the label that shows a replica's value on the map, to suit the kind of service that the replica belongs to.
- * `short` is true if there is no room for a second line.
- */
+/** Adapts a replica's map label to its kind of service. `short` is true if there is no room for a second line. */
 export function serviceSign(
   speech: FlowWords,
   slice: RunSummary,
@@ -57,8 +48,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // Staleness is measured only for plain registers. So never mark a value as stale if clients reach it only through
-    // another service's multi-step payments (`isBehindFlows`).
+    // Staleness is measured only for plain registers, not for values reached through multi-step payments.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -105,21 +95,17 @@ export function serviceChips(
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
-  // The map normally labels each side of a partition with its number of replicas. Omit these labels for a sharded
-  // service, where they would count the replicas of one shard only.
+  // For a sharded service, omit the replica count on each side of a partition, as it would cover only one shard.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
-    // For a service that coordinates payments, label the partition's sides only if the service has replicas on more
-    // than one side.
+    // For a service that coordinates payments, label the partition's sides only if it has replicas on several.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // If the scenario defines its own multi-step payment (`flow`), leave the labels of the partition's sides unchanged.
-  // It is unknown whether such a payment works offline.
+  // Keep the side labels if the scenario defines its own payment `flow`, which may or may not work offline.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
-  // Label a side that has lost this service "offline" rather than "refusing", because card terminals there still accept
-  // payments without it.
+  // A side that has lost this service is "offline", not "refusing": its card terminals still accept payments.
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

@@ -1,4 +1,4 @@
-/** Serialises the parts of a run summary that the map shows. Summaries with equal keys render the same map. */
+/** Serialises the parts of a run summary that the map shows. Summaries that serialise alike render the same map. */
 import type { RunSummary } from '../../../store/state/state.ts';
 
 const mapKeyOf = ({

@@ -32,7 +32,8 @@ export function tapsOn(props: {
     screen.setState((now) => ({ aim: { ...now.aim, ...aim } }));
   const reach = (): void => {
     props.want();
-    // Dismiss the previous intervention's notice, which would cover the menu. Undo remains in the bar.
+    // Dismiss the previous intervention's notice, which would cover the menu. Undo is still available in the bottom
+    // bar.
     if (notice?.intervention) actions.dismissNotice();
   };
   return {
@@ -60,7 +61,8 @@ export function tapsOn(props: {
     onSign: (host) => {
       if (!free) return;
       reach();
-      // While the inspector or the faults panel is open, tapping a value label selects that replica in it.
+      // While the inspector or the faults panel is open, tapping a replica's value label selects that replica in the
+      // panel.
       if (panel === 'inspector') actions.inspect(host);
       if (panel === 'break') aimAt({ part: 'copy', host });
     },

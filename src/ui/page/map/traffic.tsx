@@ -1,7 +1,4 @@
-/**
- * Draws the background clients and the request queues on the map. Unlike the rest of the map, these components
- * re-render on every state update from the simulation worker.
- */
+/** Draws the background clients and request queues. Unlike the rest of the map, they re-render on every worker update. */
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
@@ -66,10 +63,7 @@ function clientsByNode(
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
 const QUEUE_FROM = 2;
 
-/**
- * The queue lengths to show on the map, by host. Once a queue has been shown it stays, even when empty, so that it does
- * not flicker. A crashed host's queue is hidden.
- */
+/** Queue lengths to show, by host. To avoid flicker, a queue stays shown when it empties, unless its host crashes. */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
@@ -108,8 +102,8 @@ export function SumNote() {
 }
 
 /**
- * Finds free spots on the map for text badges, hosts' queues and background clients. The initial `first` badges in
- * `texts` choose their spots before the queues do, and the others after.
+ * Finds free spots on the map for text badges, hosts' queues and background clients. Badges with an index in `texts`
+ * below `first` are placed before the queues, and the rest after them.
  */
 function usePlaces(
   { layout, taken }: TrafficProps,
@@ -125,8 +119,7 @@ function usePlaces(
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout.unit)]));
-    // Add the centre of each client's map pin to the areas that traffic badges must avoid (`plates`), so that the pin
-    // stays clickable.
+    // Keep each client's pin clickable by adding its centre to the areas that traffic badges avoid (`plates`).
     plates.push(
       ...layout.people.map(({ pin, foot }) =>
         squareAround(lerpPoint(pin, foot, 0.3), 0.3 * layout.unit),
@@ -134,8 +127,7 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Try to place the badge under ever looser rules: first clear of everything, then allowed to cover map nodes,
-      // then also the edge of a client's pin, then further from its replica.
+      // Relax the rules in turn: cover nothing, cover nodes, cover a client pin's edge, then move further away.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [
@@ -178,8 +170,7 @@ export function MapTraffic(props: TrafficProps) {
   const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
   const blocks = useBlocks();
-  // A small, crowded map has no room to draw the replicas' request queues. On such a map, `dataTags` reports long
-  // queues as text labels instead.
+  // A small, crowded map has no room to draw request queues, so `dataTags` reports long ones as text instead.
   const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
   const levels = policyTags(words, { scenario, slice, mode }, system?.text, signs, isSmall);
   const texts = [

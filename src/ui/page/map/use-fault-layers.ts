@@ -26,10 +26,7 @@ const anyFault = ({
 const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): boolean =>
   !playing && slice.phones.some(({ last }) => last?.outcome === null);
 
-/**
- * Lazy-loads the code that draws and injects faults on the map. Returns it as `hands` (null until loaded), with a
- * function `want` that starts or retries the loading.
- */
+/** Lazy-loads the map's fault code and returns it as `hands` (null until loaded). `want` starts or retries loading. */
 export function useFaultLayers(
   state: Pick<State, 'scenario' | 'slice' | 'panel' | 'openingStep'>,
   replicas: readonly ReplicaFrame[],

@@ -21,7 +21,7 @@ const OVERLAYS = '[data-map-overlay], .corner, .system-place';
 
 const NOTHING: MapSurroundings = { phone: false, tethers: [], reserved: [] };
 
-/** Measures the elements around the map, again on resize and at each step of the guided intro. */
+/** Measures the elements around the map, and repeats that on each resize and each step of the guided intro. */
 export function useMapSurroundings(
   map: RefObject<HTMLElement | null>,
   openingStep: OpeningStepId | null,
@@ -64,14 +64,13 @@ export function useMapSurroundings(
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(area);
-    // Also observe every element of the side column, because when one of them grows, the client cards move without
-    // changing size.
+    // Observe the side column's elements too, because when one grows, the client cards move without resizing.
     const watch = (): void => {
       for (const part of stage.querySelectorAll(`.side > *, ${PHONES}, ${OVERLAYS}`))
         observer.observe(part);
     };
     watch();
-    // Measure again whenever an element around the map is added, removed or switched to another client.
+    // Measure again whenever an element around the map is added or removed, or starts to show another client.
     const changes = new MutationObserver(() => {
       watch();
       measure();

@@ -7,17 +7,14 @@ import './waiting-room.css';
 const COLUMNS = 20;
 const ROWS = 3;
 
-/** Requests represented by one person icon: the smallest round number at which all icons fit. */
+/** The number of requests that one person icon stands for: the smallest round number at which all icons fit. */
 function scaleOf(waiting: number): number {
   const least = Math.max(1, waiting / (COLUMNS * ROWS));
   const power = 10 ** Math.floor(Math.log10(least));
   return power * [1, 2, 5, 10].find((step) => power * step >= least)!;
 }
 
-/**
- * Returns an SVG path that draws as many person icons as `places` says. The icons fill a grid column by column,
- * starting from the right.
- */
+/** Returns an SVG path of `places` person icons, which fill a grid column by column from the right. */
 const figures = (places: number): string =>
   Array.from({ length: places }, (_, i) => {
     const [x, y] = [10 * (COLUMNS - 1 - Math.floor(i / ROWS)) + 1, 12 * (i % ROWS) + 11];

@@ -137,8 +137,7 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
   );
   const show = (index: number) =>
     lookAt({ service: views[index]!.service, key: views[index]!.key });
-  // Each view selects a service and key to display. Offer the views in a dropdown instead of tabs if there are many, or
-  // if any has a slider, for which tabs would leave no room.
+  // Use a dropdown instead of tabs if there are many views, or if one has a slider, for which tabs leave no room.
   if (views.length > BUTTONS_MAX || views.some(({ sliders }) => sliders)) {
     return (
       <select

@@ -6,10 +6,7 @@ import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
-/**
- * True if the user can reach the map's toggle between the Mumbai and India scenarios. On a small screen, any open panel
- * covers the toggle.
- */
+/** True if the map's Mumbai/India scenario toggle is reachable. On a small screen, any open panel covers it. */
 const hasMapSwitch = (state: State): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&

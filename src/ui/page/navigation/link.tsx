@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 
 export function NavigationLink(props: {
-  /** The destination's query parameter, used in the link's `href`. */
   readonly to: string;
   readonly current: 'page' | 'true' | false;
   readonly go: () => void;

@@ -4,10 +4,7 @@ import type { PagePanel } from '../../../store/state/destinations.ts';
 import type { State } from '../../../store/state/state.ts';
 import { useApp, useScreen, useMessages } from '../../base/context.ts';
 
-/**
- * Returns the panel that is shown as a full page, such as Learn, or null. If an ordinary panel is open on top of that
- * page, the page is read from the URL.
- */
+/** The panel shown as a full page, such as Learn, or null. If another panel is open over it, it is read from the URL. */
 function pageOf({ panel }: State): PagePanel | null {
   if (panel === null) return null;
   return isPage(panel) ? panel : pageIn(location.search);

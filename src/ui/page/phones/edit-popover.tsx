@@ -89,8 +89,7 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // To keep all items, make any write, since a write merges the conflicting versions. Adding an item that is
-          // already in the list does so without changing anything else.
+          // Any write merges the conflicting versions, so keep all items by adding one that is already in the list.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >

@@ -1,7 +1,4 @@
-/**
- * Shows the outcome of a multi-step payment (`Flow`) in the panel of the client that made it. Clients that make such
- * payments have no balance to show.
- */
+/** Shows a multi-step payment's outcome in the panel of the client that made it. Such clients have no balance to show. */
 import { transferFor, transfersOf } from '../../base/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';

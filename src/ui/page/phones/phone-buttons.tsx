@@ -28,8 +28,7 @@ export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }
   const flow = useLazy(looked.isTransfer ? loadFlowPhone : null);
   if (looked.isTransfer)
     return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
-  // These clients only start payments, for example at a card terminal, and cannot read a balance. So omit the button
-  // that checks the balance.
+  // These clients, such as card terminals, can pay but cannot read a balance, so omit the balance check button.
   if (looked.isFlow || looked.isBehindFlows)
     return <div className="phone-acts">{!isReadOnly && <Pay {...props} />}</div>;
   return (

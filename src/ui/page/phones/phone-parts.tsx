@@ -85,8 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // A button's accessible name must contain its visible text (`reply`). If `label` might not contain that text, it
-      // is set as the `title` instead of the `aria-label`.
+      // An accessible name must contain the visible text. If `label` might lack it, use `label` as the `title`.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -104,10 +103,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
   );
 }
 
-/**
- * Finds the operation whose reply gave the balance shown on a client's phone. Returns its id in a one-element list, or
- * an empty list if the initial balance is shown.
- */
+/** Returns a list with the id of the operation that gave the phone's displayed balance; empty for the initial balance. */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
   const reply = slice.operations.findLast(
     (one) =>

@@ -40,8 +40,7 @@ function FlowPhones() {
   const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // Only some clients have their controls on screen. If the client whose payment is selected (`followed`) is not among
-  // them, show it in second place.
+  // If the client whose payment is selected (`followed`) has no controls on screen, show its controls second.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
   }, [screen, isShown, first, followed]);

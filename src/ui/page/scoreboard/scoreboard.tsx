@@ -8,7 +8,10 @@ import { formatReading, useReadings } from '../../base/system.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 import './scoreboard.css';
 
-/** `of` names the run in a side-by-side comparison. Without it, the scoreboard overlays the map. */
+/**
+ * Shows a case study's key metrics. In a side-by-side comparison, `of` names the run; otherwise the scoreboard overlays
+ * the map.
+ */
 export function Scoreboard({ of }: { readonly of?: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);

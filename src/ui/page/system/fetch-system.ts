@@ -5,10 +5,7 @@ import type { ShellContext } from '../../base/context.ts';
 import { preload } from '../../base/lazy.ts';
 import { loadFlows } from '../../text/use-flows.ts';
 
-/**
- * Preloads the code that a case study's page needs. Failures are ignored, because a chunk that fails now is fetched
- * again when it is needed.
- */
+/** Preloads the code for a case study's page. Failures are ignored, since a chunk is fetched again when it is needed. */
 export async function fetchSystem({
   words,
   language,

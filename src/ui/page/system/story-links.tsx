@@ -45,10 +45,7 @@ export function StoryLinks() {
   );
 }
 
-/**
- * Shows the most recent operator decision in the scenario's timeline as text. Some decisions, such as a mode change,
- * would otherwise go unnoticed because the map does not show them.
- */
+/** Shows the latest operator decision in the scenario as text, since some, such as a mode change, are not on the map. */
 function LatestDecision() {
   const shell = useShell();
   const latest = useApp(({ scenario, playhead }) =>

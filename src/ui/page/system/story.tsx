@@ -58,8 +58,7 @@ function CurrentTry({ says, tries }: Props) {
   const shell = useShell();
   const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
   const isPlaying = useScreen(({ showing }) => showing?.over === false);
-  // `chosen` is the index of the selected demo. Whenever another demo starts playing (`shown`), select it, even if it
-  // was started from elsewhere in the UI.
+  // Select each demo that starts playing (`shown`), even if it was started from elsewhere in the UI.
   const [{ chosen, followed }, choose] = useState({ chosen: 0, followed: -1 });
   if (followed !== shown) choose({ chosen: shown < 0 ? chosen : shown, followed: shown });
   const one = tries[chosen] ?? tries[0]!;

@@ -1,4 +1,4 @@
-/** A scripted demo's caption and button for the side-by-side view. */
+/** The bar that shows a scripted demo's caption and button while runs are compared side by side. */
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import { useScreen, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -6,10 +6,7 @@ import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';
 import { LANGUAGE_CHOICES } from '../../../i18n/load.ts';
 
-/**
- * Applies the choices (language, skipping the intro) that the user made on the prerendered HTML in `place` before the
- * app loaded. Keeps listening for more until that HTML is replaced.
- */
+/** Applies the language and skip-intro choices made on the prerendered HTML in `place`, until the app replaces it. */
 export function applyEarlyPresses(
   place: HTMLElement,
   actions: Pick<Actions, 'setLanguage' | 'skipOpening'>,

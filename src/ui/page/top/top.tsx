@@ -23,10 +23,7 @@ export function SkipButton() {
   );
 }
 
-/**
- * Shows the language picker and the Skip button above the guided intro's caption. Used only in presenter view, which
- * lacks the header that normally holds them.
- */
+/** In presenter view, which has no header, shows the language picker and Skip button above the guided intro's caption. */
 export function Top() {
   const opening = useApp((state) => state.openingStep !== null);
   const room = useScreen((state) => state.room);
@@ -39,10 +36,7 @@ export function Top() {
   );
 }
 
-/**
- * On phones, shows the language buttons in a corner of the map during the guided intro's first step, because the narrow
- * header has room only for a language menu.
- */
+/** On phones, shows language buttons on the map in the intro's first step, as the header has room only for a menu. */
 export function LanguageCorner() {
   const first = useApp((state) => state.openingStep === 'hello');
   if (!first) return null;
@@ -64,8 +58,7 @@ export function LanguageMenu() {
       <summary
         className="chip"
         onClick={(event) => {
-          // Toggle manually: a native details element fires `toggle` late, and an Escape before that would be
-          // missed.
+          // Toggle manually: a native details element fires `toggle` late, so an early Escape would be missed.
           event.preventDefault();
           setOpen(!open);
         }}

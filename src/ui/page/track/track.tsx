@@ -1,7 +1,4 @@
-/**
- * UI for tracking a moving client, such as a delivery rider: its markers on the map, a close-up of its route, and the
- * status cards of that client and of the client that watches it.
- */
+/** Shows a moving client, such as a delivery rider: map markers, a route close-up, and cards for it and its watcher. */
 import type { CSSProperties, ReactNode } from 'react';
 import type { TrackSettings } from '../../../engine/internal.ts';
 import { lerpPoint, pathOf } from '../../../render/geometry.ts';

@@ -8,10 +8,7 @@ import type { FlowWords } from '../../text/flow-text.ts';
 
 interface Step {
   readonly id: string;
-  /**
-   * The step's column in the diagram, counted from 1. A call that compensates or commits an earlier step is drawn in
-   * that step's column.
-   */
+  /** The step's column in the diagram, from 1. A call that compensates or commits an earlier step shares its column. */
   readonly column: number;
   /**
    * `step` is an ordinary call. `undo` is a call that compensates an earlier one, and `settle` is a call that commits
@@ -57,8 +54,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // With a `plan`, every step of the payment gets a box, so the boxes are narrow. Show only the number of attempts
-      // then, and not the full `details` (amount and countdown).
+      // With a `plan`, every step gets a box, so boxes are narrow: show the attempt count instead of all `details`.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

@@ -17,10 +17,7 @@ import './trail.css';
  */
 const LONG_FLOW = 3;
 
-/**
- * Shows the steps of a payment as a strip. On wide screens it lies over the map (`overMap`). On narrow screens it
- * replaces the second client's row.
- */
+/** Shows a payment's steps: over the map on wide screens (`overMap`), otherwise in place of the second client's row. */
 export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const speech = useFlowWords();
   const trail = useTrail();
@@ -32,8 +29,8 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen has room for either a payment's calls between services or the load from background clients. If
-  // there is such load, show the calls only when there are some.
+  // A narrow screen fits either a payment's service calls or the background clients' load, not both. So when background
+  // clients exist, it shows the calls section only if the payment has made a call.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (

@@ -9,8 +9,7 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // `wanted` tells when to lazy-load the verdict component. It holds the current intro step instead of `true`, so that
-  // it changes at each step, which retries a load that failed.
+  // `wanted` triggers the lazy load. It is the intro step, not `true`, so that each new step retries a failed load.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // On a load failure only show a notice; any open panel is unaffected and stays open.

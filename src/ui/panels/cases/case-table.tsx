@@ -1,7 +1,4 @@
-/**
- * A table of the individual cases, such as overdrafts, that a metric counted. Cases that are not listed individually
- * share one summary row, so that the rows add up to the metric's total.
- */
+/** A table of the cases, such as overdrafts, that a metric counted. A summary row makes up the rest of the total. */
 import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
@@ -16,7 +13,7 @@ const FEW = 4;
 
 interface Printing {
   readonly says: ControlMessages['cases'];
-  /** Formats a case's amount. Null if the cases have no amounts. */
+  /** Formats the amount of a case (one occurrence that a metric counts). Null if the cases have no amounts. */
   readonly format: ((amount: number) => string) | null;
 }
 

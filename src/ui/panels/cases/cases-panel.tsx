@@ -1,7 +1,4 @@
-/**
- * A panel that lists the individual cases, such as payments, that one scoreboard metric has counted. It also shows
- * their total, their cost and related metrics.
- */
+/** A panel that lists the cases, such as payments, behind one metric, with their total, cost and related metrics. */
 import { useId, useState } from 'react';
 import type { NamedReading } from '../../../engine/internal.ts';
 import { count, rupees } from '../../../i18n/format.ts';
@@ -15,10 +12,7 @@ import { formatReading, useCases, useReadings, useSystemText } from '../../base/
 import { CaseTable } from './case-table.tsx';
 import './cases.css';
 
-/**
- * True for the reconciliation metric, which sums the amounts of discrepancies of every kind. The panel shows this
- * metric by default.
- */
+/** True for the reconciliation metric (the total amount of all discrepancies), which the panel shows by default. */
 const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading !== undefined &&
   'measure' in reading &&

@@ -18,7 +18,7 @@ interface FaultChange {
   readonly on: boolean;
 }
 
-/** The intervals up to `now` in which at least one fault of each kind was active. */
+/** For each kind of fault, the intervals up to `now` in which at least one such fault was active. */
 export function bandsOf(scenario: Scenario, run: Run, now: Micros): readonly Band[] {
   const interventions = [...scenario.timeline, ...run.interventions].toSorted(
     (a, b) => a.at - b.at,

@@ -40,7 +40,6 @@ export interface ChartFrameProps {
 
 const NARROW = { width: 340, height: 200 };
 
-/** A column's time range in seconds, such as "12–13". */
 function spanText({ meters, columns }: SharedChartState, column: number): string {
   const from = (column * columns.step) / 1_000_000;
   return meters.charts.span({ from, to: from + columns.step / 1_000_000 });

@@ -2,10 +2,7 @@ import { scaleLinear } from 'd3';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
 
-/**
- * `LEFT` and `FOOT` are the chart's left and bottom margins. These sizes are in pixels and assume text that is 12 to 13
- * px high.
- */
+/** `LEFT` and `FOOT` are the chart's left and bottom margins. Sizes are in pixels and assume 12 to 13 px text. */
 const LEFT = 38;
 const FOOT = 22;
 const ROW_HEIGHT = 18;
@@ -27,10 +24,7 @@ export interface Plot {
   readonly ticks: readonly { readonly x: number; readonly seconds: number }[];
 }
 
-/**
- * Computes a chart's geometry. `size.label` is the length, in characters, of the label that must fit to the right of
- * the plot.
- */
+/** Computes a chart's geometry. `size.label` is the length in characters of the label to the right of the plot. */
 export function plotOf(
   columns: Columns,
   size: { readonly width: number; readonly plot: number; readonly label: number },

@@ -47,7 +47,7 @@ export function latencySeries(
 
 type Samples = Measures['samples'];
 
-/** Messages per second. The newest column covers only the time sampled so far. */
+/** Returns the messages per second in each chart column. The newest column covers only the time sampled so far. */
 export function messagesOf(
   columns: Columns,
   { list }: Samples,

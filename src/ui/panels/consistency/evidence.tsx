@@ -5,10 +5,7 @@ import { OperationTable } from '../operations/operations.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import { ExplanationProof, Reasons } from './proof.tsx';
 
-/**
- * Shows the operations that prove that a consistency model is violated. `run` holds the checked operations if they come
- * from a simulation, and is null for an imported history.
- */
+/** Shows the operations that prove a violation. `run` holds the simulated operations; it is null for an imported file. */
 export function ViolationEvidence({
   rung: result,
   run,

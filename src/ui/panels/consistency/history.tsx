@@ -98,10 +98,7 @@ function aboutText(
   ].join(' ');
 }
 
-/**
- * Shows which consistency models the history satisfies. These are checked after the main verdict, so a progress note is
- * shown until they are ready.
- */
+/** Shows which consistency models the history satisfies, or a progress note while they are still being checked. */
 function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { judge, says: text } = useHistoryCheck();
   const { promises, again } = useStore(judge.store);

@@ -1,7 +1,4 @@
-/**
- * Chooses the status shown for a consistency model. If no operation in the history put the model to the test, the
- * status is `vacuous` instead of `held`.
- */
+/** Chooses the status shown for a consistency model: `vacuous` instead of `held` if no operation put it to the test. */
 import type { ExplainedModelResult } from '../../../store/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 
@@ -21,7 +18,6 @@ export function modelStatusText(
   const standing = modelStatusOf(result);
   if (standing === 'broken' || standing === 'vacuous') return standings[standing];
   if (standing === 'unknown') return standings[result.why ?? 'other'];
-  // The model holds. Normally say for how many replies it was checked. If it was checked against the replicas' state
-  // instead, there is no such count, so say that the replicas agreed.
+  // The model holds. Say how many replies were checked or, if replica state was checked, that the replicas agreed.
   return result.basis === 'state' ? standings.agreed : standings.held({ n: result.checked });
 }

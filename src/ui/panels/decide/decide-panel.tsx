@@ -184,7 +184,6 @@ function VerdictCard({ text, outcome, never }: Part & { readonly never: string }
   );
 }
 
-/** A collapsible section whose content is mounted only while it is open. */
 function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   return (

@@ -27,7 +27,7 @@ export function useEditor(): EditorContextValue {
   return context;
 }
 
-/** The editor's text for the fields under `path`, adapted to their key's kind of value, such as minutes. */
+/** The editor's labels for the fields under `path`, worded for what the key there stores, such as minutes. */
 export function useMessagesAt(path: string): EditorMessages {
   const { says: text, draft } = useEditor();
   return wordsAt(text, draft, path);

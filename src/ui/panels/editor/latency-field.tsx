@@ -25,7 +25,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
   const set = useSet();
   const latency = (useValue(path) as LatencySpec | undefined) ?? NONE;
   const within = path.includes('.parts.');
-  // Do not offer a mixture inside a mixture, since a flat one is equivalent.
+  // Do not offer a mixture distribution as a part of another mixture, since a single flat mixture is equivalent.
   const kinds = LATENCY_KINDS.filter(
     (kind) => !within || kind !== 'mixture' || kind === latency.kind,
   );
@@ -109,7 +109,7 @@ function LatencySummary({
 export function OptionalLatency(props: {
   readonly path: string;
   readonly label: string;
-  /** The checkbox's label. */
+  /** The label of the checkbox that turns this latency on. */
   readonly asks: string;
   readonly usual: LatencySpec;
 }) {

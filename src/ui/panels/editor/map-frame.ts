@@ -9,7 +9,10 @@ export interface GeoBounds {
 
 /** Size of the map in SVG units. */
 export const MAP = { width: 320, height: 220 } as const;
-/** LEAST: minimum half-extent in degrees. PADDING: margin around the sites, as a fraction of their extent. */
+/**
+ * `LEAST` is half of the map's minimum extent, in degrees. `PADDING` is the margin around the sites, as a fraction of
+ * their extent.
+ */
 const LEAST = 0.03;
 const PADDING = 0.3;
 

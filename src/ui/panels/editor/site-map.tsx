@@ -21,7 +21,7 @@ import {
 } from './map-frame.ts';
 import type { GeoBounds } from './map-frame.ts';
 
-/** STEP: SVG units moved per arrow key press. FAR: multiplier with Shift. */
+/** `STEP` is how far an arrow key moves a site, in SVG units. With Shift, the step is multiplied by `FAR`. */
 const STEP = 4;
 const FAR = 5;
 const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
@@ -31,7 +31,7 @@ const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** SVG units moved before a press becomes a drag. */
+/** How far the pointer must move, in SVG units, before a press becomes a drag. */
 const SLOP = 4;
 
 interface Grip {

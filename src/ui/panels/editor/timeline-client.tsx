@@ -137,10 +137,7 @@ function RequestFields(props: {
   );
 }
 
-/**
- * The dropdown value for an operation that is specific to a data type. The prefix keeps it distinct from a built-in
- * operation of the same name, such as `add`.
- */
+/** The dropdown value of a data type's own operation. The prefix avoids clashes with built-in names such as `add`. */
 const customOptionValue = (name: string): string => `act:${name}`;
 
 const ownName = ({ ownActs }: EditorMessages, name: string): string =>

@@ -59,7 +59,10 @@ const said = (broken: string | null): readonly TextBlock[] =>
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/** The exported image's caption. Treats the run as locked, so that it has no prompts to click. */
+/**
+ * The exported image's caption. It is built as if the run were read-only, so that it does not ask the reader to click
+ * anything.
+ */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 
@@ -107,8 +110,7 @@ const nextFrame = (): Promise<void> =>
 async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // Wait two animation frames to be sure that the messages have been painted into `context`: one frame may already have
-  // been requested before `getContext` was replaced.
+  // Wait two frames for the messages to be painted, since the first may predate the replaced `getContext`.
   await nextFrame();
   await nextFrame();
   Reflect.deleteProperty(canvas, 'getContext');
@@ -141,10 +143,7 @@ interface DrawnMap {
   readonly markup: string;
 }
 
-/**
- * Captures one map as SVG. `font` is the font family of the whole exported image, so it is removed from the individual
- * message labels, which inherit it.
- */
+/** Captures one map as SVG. Message labels drop their own `font`, since they inherit it from the exported image. */
 async function mapOf(mapElement: HTMLElement, font: string): Promise<DrawnMap> {
   const canvas = mapElement.querySelector<HTMLCanvasElement>('canvas.map-layer');
   const [lower, upper] = mapElement.querySelectorAll<SVGSVGElement>('svg.map-layer');

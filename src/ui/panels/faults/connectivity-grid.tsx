@@ -34,7 +34,10 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
   return nameOf(site) === nameOf(id) ? shortPlaceName(words, site) : nameOf(id);
 };
 
-/** The intervention that toggles blocking or holding messages on `pairs`: off if all have it, otherwise on. */
+/**
+ * Returns the intervention that toggles the fault `press` (block or hold) on `pairs`. It ends the fault if all the
+ * pairs are in `on`, and otherwise starts it.
+ */
 function togglePairs(
   pairs: readonly DirectedHostPair[],
   on: readonly DirectedHostPair[],

@@ -3,10 +3,7 @@ import { interventionNoticeText as noticeOfDeed } from '../../text/intervention-
 import { messageText } from '../../text/message-intervention-text.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/**
- * Builds the notice shown when the user's intervention targets a message that is never sent. That can happen when the
- * intervention is replayed in another mode.
- */
+/** The notice for an intervention on a message that is never sent, as can happen in a replay under another mode. */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',
   parameters: { inVain: 1 },

@@ -1,4 +1,4 @@
-/** The lazy chunk loaded when the user first injects a fault other than a cut. */
+/** A lazy-loaded chunk, fetched when the user first injects a fault other than a link cut. */
 export { faultNoticeText } from './intervention-notice.ts';
 export { faultMapLayers } from './layers.tsx';
 export { faultTextContext } from '../../text/fault-text-context.ts';

@@ -1,7 +1,4 @@
-/**
- * Icons for one direction between two hosts: disc = open, cross = blocked, bars = held, gap = cut, ring = host down or
- * paused.
- */
+/** Icons for one direction between hosts: disc = open, cross = blocked, bars = held, gap = cut, ring = down or paused. */
 import type { LinkState } from '../../../i18n/faults/shapes.ts';
 
 const PATHS: Readonly<Record<LinkState, string>> = {

@@ -37,9 +37,7 @@ function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number
   );
 }
 
-/**
- * Draws faults on the cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages.
- */
+/** Draws faults on cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages. */
 export function CableMarks({ layout, tongue: context, slice }: MarksProps) {
   const { faults, cuts } = slice;
   return (
@@ -65,7 +63,7 @@ function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
   );
 }
 
-/** Distance of a "blocked" or "held" icon from the receiving node, per mille of the path. */
+/** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
 const RECEIVER_OFFSET = 240;
 
 type Pair = readonly [from: string, to: string];

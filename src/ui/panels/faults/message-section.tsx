@@ -39,8 +39,7 @@ function Messages({
   const { tongue: context, slice } = breaking;
   const { message: text } = context.says;
   const [all, setAll] = useState(false);
-  // The id of the selected in-flight message. It is cleared after each action on that message, so that a double click
-  // does not also act on the next message in the list.
+  // The selected in-flight message. Each action clears it, so that a double click does not act on the next one too.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
   const flights = inFlightMessages(frame);
   const near = flights.filter(({ weight }) => weight !== 'background');

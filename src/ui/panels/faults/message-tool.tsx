@@ -1,7 +1,4 @@
-/**
- * While the run is paused, lets the user tap a message on the map and choose a fault to apply to it, such as dropping
- * it.
- */
+/** While the run is paused, lets the user tap a message on the map and apply a fault to it, such as a drop. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
 import { distance, holds, squareAround } from '../../../render/geometry.ts';

@@ -58,8 +58,7 @@ function PairControls({
     pairs.every(([a, b]) => on.some(isPair(a, b)));
   const both = bothWays(from, to);
   const none = both.every(([a, b]) => !on.some(isPair(a, b)));
-  // Sets the sending or receiving host of the pair. A host cannot be paired with itself, so if the user picks the host
-  // that is already at the other end, the two are swapped.
+  // Sets the pair's sending or receiving host. Picking the host that is already at the other end swaps the two.
   const choose = (end: 'from' | 'to', id: string) => {
     const other = end === 'from' ? to : from;
     const otherHost = other === id ? (end === 'from' ? from : to) : other;

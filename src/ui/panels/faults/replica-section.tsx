@@ -89,7 +89,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
   );
 }
 
-/** Leadership controls for a host that runs a leader-based service, preferably the displayed one. */
+/** Leadership controls for a leader-based service on this host. If it runs several, the displayed one is preferred. */
 function Leadership({
   breaking,
   now,

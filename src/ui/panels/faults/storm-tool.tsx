@@ -16,7 +16,7 @@ const STEPS: Readonly<Record<string, Point>> = {
   ArrowUp: { x: 0, y: -1 },
   ArrowDown: { x: 0, y: 1 },
 };
-/** Drawing units moved per arrow key press. */
+/** Distance moved per arrow key press, in drawing units. */
 const STEP = 1.5;
 const SLACK = 6;
 
@@ -114,8 +114,7 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
           grip.current = null;
         }}
         onKeyDown={onKeyDown}
-        // A mouse or touch user starts the storm (an area of packet loss) by dropping it at the end of a drag. So
-        // handle only clicks from a keyboard or screen reader, for which `detail` is 0.
+        // Handle only keyboard and screen-reader clicks (`detail` is 0). A pointer starts the storm by dropping it.
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">

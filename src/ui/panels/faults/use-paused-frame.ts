@@ -1,4 +1,4 @@
-/** The frame on screen while paused, or null while playing. */
+/** A hook that returns the frame on screen while playback is paused, or null while it is playing. */
 import { useSyncExternalStore } from 'react';
 import type { Frame } from '../../../store/state/app.ts';
 import { useApp, useShell } from '../../base/context.ts';

@@ -11,10 +11,7 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/**
- * Opens the example for a glossary term. If the example is an ordinary run rather than a lesson or case study, `watch`
- * is shown as a hint on what to look for.
- */
+/** Opens a glossary term's example. For a plain run (no lesson or case study), shows `watch` as what to look for. */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {

@@ -1,7 +1,4 @@
-/**
- * Lists the keyboard shortcuts, with a switch to disable single-key ones, which can conflict with speech input or the
- * browser.
- */
+/** Lists the keyboard shortcuts. Single-key ones can be disabled, as they may clash with speech input or the browser. */
 import type { PanelId } from '../../../store/state/state.ts';
 import { cutName } from '../../../i18n/names.ts';
 import { KEY_COMMANDS, PANEL_KEYS } from '../../base/commands.ts';
@@ -32,8 +29,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Insert the rows for shortcuts that open panels just before the row for the A key. The shortcut that opens this
-    // Keys panel goes before the row for Escape instead.
+    // Panel shortcuts go just before the A key's row, except the one for this Keys panel, which goes before Escape.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

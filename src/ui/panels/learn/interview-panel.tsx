@@ -13,10 +13,7 @@ import type { LessonTextProps } from './kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/**
- * For each interview question, what demonstrates its answer: either a lesson step, given as the lesson's id and the
- * step's caption key, or a built-in case study.
- */
+/** What demonstrates each interview question's answer: a lesson step (lesson id and caption key) or a case study. */
 export const INTERVIEW_DEMOS: Readonly<
   Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
 > = {

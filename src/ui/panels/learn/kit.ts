@@ -12,9 +12,7 @@ export interface LessonTextProps {
   readonly tongue: LessonTextContext;
 }
 
-/**
- * Returns what is needed to render lesson text in the current language, or null until the lesson messages have loaded.
- */
+/** Returns what is needed to render lesson text in the current language, or null until its messages have loaded. */
 export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
   const text = usePanelChunk(loadLearn);

@@ -8,7 +8,6 @@ const [WIDTH, HEIGHT] = [300, 220];
 /** Margins for the labels of the outermost sites. */
 const [SIDE, TOP] = [55, 22];
 
-/** A linear scale that maps the range of `values` onto `from`..`to`. */
 function spread(values: readonly number[], from: number, to: number): (value: number) => number {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   return (value) => from + (to - from) * (most > least ? (value - least) / (most - least) : 0.5);

@@ -13,10 +13,7 @@ import { Radio } from '../../base/inputs.tsx';
 import { idsOf } from '../meters/ids.ts';
 import './city.css';
 
-/**
- * The choices for a host's processing time per message, in µs: 0 is instant, 300 is fast enough to serve 200 clients,
- * and 1000 is slow enough for them to overload the host.
- */
+/** Choices for a host's processing time per message, in µs. With 200 clients, 300 keeps up and 1000 overloads it. */
 const SERVICE_TIMES = [0, 300, 1000] as const;
 
 export function CrowdPanel() {
@@ -33,10 +30,7 @@ export function CrowdPanel() {
 
 type CrowdText = CityMessages['crowd'];
 
-/**
- * Returns the number that the user has set at `path`, if any. It reads the run's settings, because the scenario shows a
- * new value only after the run has been replayed.
- */
+/** The number that the user set at `path`, if any. Reads the settings, as the scenario updates only after a replay. */
 function chosen({ settings }: Run, path: string): number | undefined {
   const value = settings.findLast((setting) => setting.path === path)?.value;
   return typeof value === 'number' ? value : undefined;

@@ -39,8 +39,7 @@ function Measures({ meters }: { readonly meters: MeterMessages }) {
       columns,
       bands: bandsOf(scenario, run, time),
       clashes: violations.map((violation) => violation.time),
-      // `read` is the chart column that the user selected. Clear it if that column no longer exists, because the run is
-      // now shorter.
+      // Clear the selected chart column (`read`) if the run is now too short to have that column.
       read: read !== null && read < columns.begun ? read : null,
       onRead: setRead,
       operations: closedByColumn(columns, operations),

@@ -166,8 +166,7 @@ export function Lost({ all, meters, slice }: MetricsSectionProps) {
 export function MessagesSection({ meters, slice }: MetricsSectionProps) {
   const { sent, serving, answered } = slice.meters.traffic;
   const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
-  // `listed` is the number of operations that a click on the link would list. With several services there is no
-  // combined list, so it is set to 0, which disables the link.
+  // How many operations the link would list. Several services have no combined list, so 0 disables the link.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });

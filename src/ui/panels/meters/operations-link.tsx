@@ -10,10 +10,7 @@ export function OperationsLink({
   children,
   otherwise = null,
 }: {
-  /**
-   * `n` is the number of operations that the link lists. `ids` returns their ids, and is called only when the link is
-   * clicked.
-   */
+  /** `n` is the number of operations that the link lists. `ids` returns their ids, and is called only on a click. */
   readonly n: number;
   readonly ids: () => readonly number[];
   readonly children: ReactNode;

@@ -12,15 +12,12 @@ import { convergenceAfterRepair } from './convergence.ts';
 import { idsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
-/** The host of each replica, with all services' replicas numbered consecutively. */
+/** Lists the host of each replica, service by service. */
 function hostsOf(scenario: Scenario): readonly string[] {
   return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
 }
 
-/**
- * The number of replicas to show: those of the service being viewed, or those of all services if the scenario offers no
- * choice of what to view.
- */
+/** The number of replicas to show: those of the viewed service, or of all services if there is no choice of view. */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;
 

@@ -1,6 +1,4 @@
-/**
- * The state for a metrics panel, throttled to once a second for large runs, since each update recounts all operations.
- */
+/** A metrics panel's state, throttled to once a second for large runs, since each update recounts all operations. */
 import { useRef } from 'react';
 import type { State } from '../../../store/state/state.ts';
 import { useApp } from '../../base/context.ts';

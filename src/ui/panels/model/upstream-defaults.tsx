@@ -47,7 +47,7 @@ interface Row {
   readonly shipped: string | undefined;
 }
 
-/** The settings whose defaults differ from the real systems', except those that the scenario sets itself. */
+/** The settings whose defaults here differ from those of the real systems, leaving out any that the scenario sets. */
 function rowsOf(
   inside: InsideMessages,
   { ours, shipped, originals }: DefaultsComparison,

@@ -40,8 +40,7 @@ export function IncidentView(props: ViewProps) {
   if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { run, incident } = live;
   const { advice: says } = w.says;
-  // The advice is based on reruns with other settings. Use those reruns only if they were made for this run, and cover
-  // no time later than the one on screen.
+  // The advice comes from reruns with other settings. Use only those made for this run and not past the time shown.
   const reruns =
     state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
   const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;

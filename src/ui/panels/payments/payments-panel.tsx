@@ -13,10 +13,9 @@ import { callName, checksText, effectOf, ticketOf, trailName } from '../../text/
 import type { FlowWords } from '../../text/flow-text.ts';
 import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/** Infers how a multi-step payment handles timeouts from the calls in its definition. */
+/** Infers a multi-step payment's strategy for handling timeouts by looking at the calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
-  // If the scenario defines its own state machine (`flow`) for `pay` requests, it could handle timeouts in any way, so
-  // return null instead of guessing.
+  // A custom state machine (`flow`) for `pay` could handle timeouts in any way, so return null instead of guessing.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);

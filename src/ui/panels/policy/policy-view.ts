@@ -12,10 +12,7 @@ import { slotsOf } from '../../text/slots.ts';
 type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
 
-/**
- * Returns a function that gives the label of a policy rule: the consistency levels that it sets, or else its name.
- * Given null, the function labels the service's default levels.
- */
+/** Returns a function that labels a policy rule by the levels it sets, or else by name. Null means the default levels. */
 export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
   const { service, settings } = focusOf(state.scenario);
   const mode = currentMode(state);
@@ -51,10 +48,7 @@ export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: 
     return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
   });
 
-/**
- * For each second since `from`, counts the finished requests that began in that second and were sent to one of
- * `replicas`, and how many of them went unanswered.
- */
+/** For each second since `from`, counts the finished requests then sent to `replicas`, and how many went unanswered. */
 export function requestsBySecond(
   { scenario, slice: { operations } }: Shown,
   replicas: readonly number[],

@@ -29,8 +29,7 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { openingStep, lock, language } = store.getState();
   actions.startAgain();
   const { again } = await loadPresenterMessages(language);
-  // Offer Undo only where a restart can discard the user's work: outside the guided intro, and in a run that was not
-  // shared as read-only (`lock`).
+  // Offer Undo only if a restart can discard the user's work: not in the guided intro or a read-only shared run.
   const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }

@@ -59,7 +59,7 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
     : { right: took.micros, quick: now, wasCut: false };
 }
 
-/** The median write latency so far. Null if there were no writes or the run had a cut. */
+/** The median write latency so far. Null if there were no writes, or if a link was cut during the run. */
 const uncutWriteLatency = (state: State): Micros | null =>
   wasCut(state) ? null : state.slice.meters.latency.write.p50;
 
@@ -70,8 +70,7 @@ function showNext(shell: PresenterShell): void {
   const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // `shown` lists the demo steps performed so far. A step of kind `system` opens another case study, which has its
-    // own steps, so the list starts over.
+    // A `system` step opens another case study with its own steps, so the list of performed steps starts over.
     shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));
@@ -98,10 +97,8 @@ export function goOn(shell: PresenterShell): void {
     actions.leaveMoment();
     return;
   }
-  // If a scripted demo is playing, skip to its next step and do nothing else.
   if (hurry(shell.app)) return;
-  // Perform the next demo step only if the caption that announces it is already on screen. The caption is lazy-loaded,
-  // so it may appear late.
+  // Perform the next demo step only once its caption is on screen. The caption is lazy-loaded and may appear late.
   if (isAnnounced) {
     showNext(shell);
     return;
@@ -134,8 +131,7 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // If the run has fewer interventions than before, the user undid one or restarted, so offer all demo steps again.
-    // Do not do this while a scripted demo is playing (`isShown`).
+    // Fewer interventions mean an undo or restart, so offer all demo steps again, unless a demo is playing.
     const isShown = screen.getState().showing?.over === false;
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       presenterStore.setState({ shown: [] });

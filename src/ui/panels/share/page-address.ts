@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 export interface PageAddress {
   /** The page's URL without query and fragment. */
   readonly url: string;
-  /** Who can open `url`: devices on the LAN (`network`), or only this one (`loopback`, `file`). Null if unrestricted. */
+  /** Who can open `url`: devices on the LAN (`network`) or only this device (`loopback`, `file`). Null if anyone can. */
   readonly reach: 'network' | 'loopback' | 'file' | null;
 }
 
@@ -29,7 +29,9 @@ async function networkUrl(page: string): Promise<string | null> {
   }
 }
 
-/** Finds the shareable address. Never rejects. Not cached, because the computer may change networks. */
+/**
+ * Finds the page's address for use in share links. Never rejects. Not cached, because the computer may change networks.
+ */
 export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
   const { protocol, hostname } = new URL(url);
   // Treat any non-HTTP scheme as a file: Android opens downloads at a `content:` address.
@@ -42,7 +44,7 @@ export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
 export const isLocalOnly = ({ reach }: PageAddress): boolean =>
   reach === 'loopback' || reach === 'file';
 
-/** The shareable address. Returns the address bar's URL until the server has replied. */
+/** The page's shareable address. Until the server has replied, returns the URL in the address bar. */
 export function usePageAddress(): PageAddress {
   const [address, setAddress] = useState<PageAddress>(() => ({ url: shownUrl(), reach: null }));
   useEffect(() => {

@@ -45,8 +45,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // If the shared link is to open at an earlier time than the current one (`'here'`), make it play automatically
-        // by default.
+        // By default, autoplay a link that starts earlier than the current time (`'here'`).
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

@@ -20,8 +20,8 @@ interface Undelivered {
   readonly from: number;
   readonly to: number;
   /**
-   * The time at which the diagram shows the missed write failing to arrive. It is when the write completed, or when its
-   * message was dropped or the stale reply was sent, if that is earlier.
+   * The time at which the diagram shows the missed write failing to arrive: the earliest of the write's completion, its
+   * message being dropped, and the stale reply being sent.
    */
   readonly at: Micros;
 }

@@ -80,10 +80,7 @@ export function DiagramSvg(
   );
 }
 
-/**
- * An x coordinate half a plot width to the left of the plot. Shapes that began before the visible time range are drawn
- * from here, so that scrolling reveals no gap.
- */
+/** An x coordinate half a plot width left of the plot. Earlier shapes start here, so that scrolling reveals no gap. */
 const offscreenLeft = ({ left, right }: TimeScale): number => left - (right - left) / 2;
 
 /** Draws each partition as a hatched band between the rows that it separates. */
@@ -268,7 +265,6 @@ function Notes({ picture }: Pick<DiagramLayerProps, 'picture'>) {
     <g className="st-notes" data-dimmed={dimmed || undefined}>
       {notes.map(({ note, x, y }) => {
         const key = `${note.time} ${note.slot}`;
-        // Becoming leader is drawn as a flag, as on the map. Other events are diamonds.
         return note.lines.some(({ happening }) => happening.kind === 'became-leader') ? (
           <path
             key={key}

@@ -47,7 +47,6 @@ export function Hover({
   }, [place, picture, marks]);
   if (!under) return null;
   const { x, y, text } = under;
-  // Open the tooltip towards the middle of the diagram, where there is space.
   const side = x > picture.width / 2 ? { right: picture.width - x + 12 } : { left: x + 12 };
   const up =
     y > picture.rows.height / 2 ? { bottom: picture.rows.height - y + 12 } : { top: y + 12 };

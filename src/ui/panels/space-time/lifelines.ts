@@ -111,10 +111,7 @@ export function lifelinesOf(
   return { lines, partings, absences: absencesOf(hosts, slots, ordered, from, until) };
 }
 
-/**
- * Merges intervals that touch. One period of separation between two replicas can arrive in pieces, because a cut
- * elsewhere in the network starts a new interval.
- */
+/** Merges intervals that touch, because a cut elsewhere can split two replicas' period of separation into pieces. */
 function joined(spans: readonly LifelineSpan[]): LifelineSpan[] {
   const found: LifelineSpan[] = [];
   for (const { from, to } of spans) {

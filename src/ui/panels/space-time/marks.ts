@@ -224,7 +224,6 @@ export function markAt(
   return nearest && nearest.far <= reach ? nearest.chosen : null;
 }
 
-/** Below this width in pixels, rows use short place names. */
 const NARROW = 480;
 
 export const diagramRowNames = (

@@ -181,10 +181,7 @@ function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
   );
 }
 
-/**
- * A hint for when the diagram is set to follow playback but is standing still. It tells the user that there have been
- * no new events to show.
- */
+/** Tells the user that there are no new events, when the diagram is set to follow playback but is standing still. */
 function IdleHint(props: ControlProps & DiagramProps) {
   const { until } = props.woven.sight;
   const follows = useStore(props.weave.store, ({ end }) => end === null);

@@ -35,10 +35,7 @@ const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
 /** Hit radius around a diagram item in pixels, by pointer type. */
 const REACH = { fine: 14, coarse: 26 } as const;
 
-/**
- * The viewport of the space-time diagram. The prop `weave` is the diagram's store, and `woven` is the diagram currently
- * shown.
- */
+/** The space-time diagram's viewport. `weave` is the diagram's store, and `woven` is the diagram currently shown. */
 export function DiagramViewport(props: ControlProps & DiagramProps & { readonly wide: boolean }) {
   const { tongue: context, weave: diagramStore, woven: diagram } = props;
   const { says: text } = context;
@@ -140,8 +137,7 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
       const { scale, woven: diagram } = picture;
       const { sight } = diagram;
       const { end }: DiagramStoreState = diagramStore.store.getState();
-      // Pan from the end time that was last requested (`end`), not the one on screen (`sight.until`), because several
-      // drag events may arrive before the diagram is redrawn.
+      // Pan from the last requested end time, not the one on screen, since several drag events may precede a redraw.
       const ahead = end === null ? 0 : end - sight.until;
       const perPixel = sight.span / (scale.right - scale.left);
       const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(sight.until + ahead);

@@ -1,7 +1,4 @@
-/**
- * A panel that switches the consistency mode in the middle of a run, as an intervention. In contrast, the main mode
- * selector replays the whole run under the new mode.
- */
+/** A panel that switches the consistency mode mid-run, whereas the main mode selector replays the whole run. */
 import type { Mode } from '../../../engine/index.ts';
 import { fitsPolicy, serialLevelIn } from '../../../engine/internal.ts';
 import { MODES } from '../../../engine/index.ts';

@@ -16,10 +16,7 @@ export function captionStep(done: Steps, shown: number, state: State): number {
     : shown;
 }
 
-/**
- * True once the last of these demo steps has had a visible effect: its fault or repair shows in the run, or its client
- * request has been answered.
- */
+/** True once the last of these demo steps shows: its fault or repair is in the run, or its request was answered. */
 function hasHadEffect(steps: Steps, { slice, scenario }: State): boolean {
   const last = steps.at(-1)!.action;
   if (last?.kind === 'repair') return !anyBroken(slice);

@@ -20,10 +20,7 @@ import { MapLand, MapPatterns } from '../../map/map-land.tsx';
 import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
 
-/**
- * The thumbnail is laid out at this size, which is twice its displayed size. The map's margins are designed for a full
- * screen and would take up too much of a smaller layout.
- */
+/** The thumbnail is laid out at twice its displayed size, because the map's margins would crowd a smaller layout. */
 const SIZE = { width: 320, height: 360 };
 /** Gap on each side of a cut, in per mille of the cable's length. */
 const GAP = 90;
@@ -91,10 +88,7 @@ interface Board {
 
 const HIGH = 42;
 
-/**
- * The value initially shown in a case study's thumbnail. For a service that runs multi-step payments, the value shown
- * is the number of unfinished payments, which starts at 0.
- */
+/** The value first shown in a case study's thumbnail. For multi-step payments it counts unfinished ones, so it is 0. */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);
   return isFlow ? 0 : (settings.initial[key] ?? null);

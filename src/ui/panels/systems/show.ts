@@ -33,7 +33,7 @@ export const show = (led: Led, one: Try): void => whenLoaded(led.app, () => play
 function play({ app, screen }: Led, one: Try): void {
   const { store, actions } = app;
   showing.get(app)?.leave();
-  // Close any panel, which would cover the dashboard.
+  // Close any open panel, because it would cover the dashboard.
   actions.openPanel(null);
   const { id, from, steps, view, host = null } = one;
   const keepOne = asOneStep(app, actionsOf(steps));
@@ -144,10 +144,7 @@ function forgetLater({ app, screen }: Led): void {
   showing.set(app, { leave, hurry: null });
 }
 
-/**
- * Restarts the scenario before a demo, if the user has changed the run or played it past the time `until`. The restart
- * can be undone. Returns true if it restarted.
- */
+/** Restarts the scenario (undoably) if the user changed the run or played it past `until`. Returns true if so. */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
   // Restart if the user changed the run, or has already played it past the demo's end (`until`). In the second case,
@@ -172,10 +169,7 @@ function actorsOf({ steps }: Try): readonly [string, string] {
   return [first, second];
 }
 
-/**
- * When a demo makes a payment for a client, sets that client's Pay button to the same amount and payee, so that the
- * user can repeat the payment.
- */
+/** Sets a client's Pay button to the amount and payee of a demo's payment, so that the user can repeat it. */
 function offerAgain({ app, screen }: Led, action: Action): void {
   if (action.kind !== 'invoke' || action.act.kind !== 'change') return;
   const { client } = action;
@@ -197,9 +191,7 @@ function closeComparison({ store, actions }: App, steps: Try['steps']): void {
   if (!compares && store.getState().comparedRuns.length > 0) actions.compare([]);
 }
 
-/**
- * Opens a side-by-side comparison with `strategy`. Waits for the demo's queued actions, so that both runs include them.
- */
+/** Opens a side-by-side comparison with `strategy` after the demo's queued actions, so that both runs include them. */
 function compareWith({ store, actions }: App, strategy: string): void {
   actions.afterActions(() => {
     const state = store.getState();

@@ -9,10 +9,7 @@ import { filled, useReadings, useSystemText } from '../../base/system.ts';
 export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
 
-/**
- * Returns the closing text that sums up the demo `tried`, or the current run if no demo is given. Returns null until
- * the metrics that the text needs have been measured.
- */
+/** The closing text that sums up the demo `tried`, or else the current run. Null until its metrics are measured. */
 export function useEnding(tried?: Try, wanted = true): string | null {
   const { system } = useShell();
   const values = useReadings(

@@ -20,10 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/**
- * While playback is paused, the map shows the differences between two branches only if they were computed for a time at
- * most this far from the playback position.
- */
+/** While paused, the map shows differences between branches only if computed for a time this close to the playhead. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({

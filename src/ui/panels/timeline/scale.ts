@@ -23,10 +23,7 @@ export interface Scale {
   readonly edges: readonly Micros[];
 }
 
-/**
- * Returns the duration that the timeline displays: the shortest preset in `SPANS` that still leaves room after
- * `frontier`, the furthest time played.
- */
+/** The timeline's duration: the shortest of `SPANS` that leaves room after `frontier`, the furthest time played. */
 export const timelineSpan = (frontier: Micros): Micros =>
   SPANS.find((span) => frontier <= span * FARTHEST) ?? Math.max(frontier, SPANS.at(-1)!);
 
@@ -42,12 +39,9 @@ export function evenScale(span: Micros): Scale {
   return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
 }
 
-/**
- * The timeline collapses idle time, except around an intervention. It keeps `BEFORE` µs before each one, and `AFTER` µs
- * after it, which is long enough to include the reply.
- */
+/** The µs that the timeline leaves uncollapsed before and after each intervention. `AFTER` is long enough for a reply. */
 const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
-/** On the timeline, a longer idle period is compressed to the width that this much time would take. */
+/** On the timeline, any idle period longer than this is drawn as if it lasted only this long. */
 const QUIET: Micros = 600_000;
 /** Width reserved for a tick label, in percent. */
 const LABEL = 14;

@@ -1,7 +1,4 @@
-/**
- * The timeline slider. Its thumb is moved by direct DOM updates, because React is told the playhead's position only
- * five times a second.
- */
+/** The timeline slider. Its thumb is moved directly in the DOM, as React gets the playhead only five times a second. */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -76,10 +73,7 @@ export function TimeSlider({
   readonly says: TimeMessages;
   readonly scale: Scale;
   readonly className: string;
-  /**
-   * If set, tapping the timeline calls this function instead of seeking, and only dragging seeks. Use it where the
-   * timeline is too thin to tap accurately.
-   */
+  /** If set, a tap calls this instead of seeking, and only a drag seeks. For timelines too thin to tap accurately. */
   readonly onTap?: () => void;
   readonly children?: ReactNode;
 }) {
@@ -91,7 +85,7 @@ export function TimeSlider({
   const line = useRef<HTMLDivElement>(null);
   const glides = playing && !held;
   const thumb = useThumb(line, scale, glides);
-  /** The x where a touch began, as long as it has not moved. Otherwise null. */
+  /** The x coordinate at which the current touch began. Null if there is no touch or it has moved. */
   const down = useRef<number | null>(null);
 
   const drag = ({ clientX }: PointerEvent): void => {

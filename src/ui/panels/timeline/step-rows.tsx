@@ -44,7 +44,6 @@ export function StepRows({ scale }: { readonly scale: Scale }) {
                       key={column}
                       style={{
                         left: `${((column + 0.5) / COLUMNS) * 100}%`,
-                        // Height grows with the count, with a minimum that keeps a single event visible.
                         height: `${kind === 'event' ? 35 + 65 * Math.sqrt(n / most) : 100}%`,
                       }}
                     />

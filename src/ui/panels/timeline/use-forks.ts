@@ -34,8 +34,7 @@ export function useForks(context: TimelineTextContext): void {
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });
         const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
-        // The intervention that created this branch sets a notice too. Set the notice about the new branch in a
-        // microtask, so that it comes later and replaces that one.
+        // Use a microtask, so that this notice replaces the one set by the intervention that created the branch.
         queueMicrotask(() => app.store.setState({ notice }));
       }),
     [app, screen, context],

@@ -67,7 +67,6 @@ export function QuorumReplicaTiles({ copies }: { readonly copies: readonly Quoru
   );
 }
 
-/** Number input for the replication factor N. */
 export function ReplicationFactorControl({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
   const { agreement, key } = tuner.tunable;

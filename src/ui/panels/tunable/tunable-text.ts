@@ -29,10 +29,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/**
- * Returns a label for one side of a partition. If the side's hosts differ in which requests they can serve, it lists
- * just the hosts of the group `part` instead.
- */
+/** Names one side of a partition. If its hosts differ in what they can serve, lists only the hosts in `part`. */
 function sideName(
   words: Messages,
   text: TunableMessages,
@@ -49,10 +46,7 @@ function sideName(
   return text.side({ side: name, copies, of, standIns });
 }
 
-/**
- * A partition side with no name of its own is described by listing its sites. If it has more sites than this, it is
- * called "the others" instead.
- */
+/** An unnamed partition side is described by listing up to this many sites. With more, it is called "the others". */
 const MAX_LISTED_SITES = 3;
 
 function othersOf({ sides }: CutAbility): SideAbility | undefined {

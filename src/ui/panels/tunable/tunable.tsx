@@ -90,8 +90,7 @@ function CounterexampleLink({ shares }: { readonly shares: boolean }) {
   const follow = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    // Add a browser history entry only if the counterexample is not already open. A duplicate entry would stop Back
-    // from returning to the previous run.
+    // Add a history entry only for a different run. A duplicate would stop Back from returning to the previous run.
     if (!here) pushRunEntry(`#${HALF_DONE_WRITE}`);
     actions.openPanel(null);
     actions.openLink(HALF_DONE_WRITE, text.watch);

@@ -30,7 +30,7 @@ import { Button, RowButton } from '../../base/buttons.tsx';
 import { GoodRun } from './good-run.tsx';
 import { MessagesRow } from '../space-time/messages-row.tsx';
 
-/** Caps the lists, because a run with many clients can have hundreds of violations. */
+/** Maximum length of each list in this panel, because a run with many clients can have hundreds of violations. */
 const MOST_LISTED = 20;
 
 interface WhyPanelData {
@@ -77,8 +77,7 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     }),
     [words, scenario, app, strings, run, violations, lostWrites],
   );
-  // Remember the chosen violation by its index in the history (`at`), because the violation objects are replaced
-  // whenever the run is reloaded.
+  // Remember the chosen violation by its history index (`at`), since reloading the run replaces the objects.
   const [chosen, setChosen] = useState(() => leadingViolation(app.store.getState().slice)?.at);
   const lead = useRef<HTMLParagraphElement>(null);
   const shown = violations.find(({ at }) => at === chosen) ?? violations[0];
@@ -165,10 +164,7 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/**
- * Gives each operation in a violation's proof a role. The first two contradict each other. Any others only show where
- * the values that were read came from.
- */
+/** Gives each operation in a violation's proof a role: the first two conflict, the rest supplied the values read. */
 function rolesOf(
   strings: ProofMessages,
   { operations, must }: RunProof,

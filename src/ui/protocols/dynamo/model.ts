@@ -36,10 +36,7 @@ function dynamoRuns(
   };
 }
 
-/**
- * Lists for display which features are simulated when Dynamo runs with Paxos. Unlike plain Dynamo, it has no read
- * repair, and it uses ballots as timestamps.
- */
+/** Lists the features simulated for Dynamo with Paxos, which has no read repair and uses ballots as timestamps. */
 function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
   const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;

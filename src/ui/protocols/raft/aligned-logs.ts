@@ -1,7 +1,4 @@
-/**
- * Lays all replicas' Raft logs out by index. A cell is conflicting if replicas hold different terms at its index (Raft
- * §5.3).
- */
+/** Aligns all replicas' Raft logs by index. A cell conflicts if replicas hold different terms there (Raft §5.3). */
 import type { RaftInspection, InspectedEntry } from '../../../engine/index.ts';
 
 export type CellState = 'committed' | 'uncommitted' | 'conflicting' | 'missing';
@@ -17,10 +14,7 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }
 
-/**
- * The first log index to show when the replicas' Raft logs are displayed side by side. Each of `logs` may omit its
- * oldest entries, so this is the highest of their starting indices.
- */
+/** The first index to show when Raft logs are side by side: the highest starting index, as logs may omit old entries. */
 export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));
 }

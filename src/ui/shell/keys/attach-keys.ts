@@ -10,10 +10,7 @@ import { watchPointerFocus } from './pointer-focus.ts';
 const hasRun = ({ slice, replaying }: State): boolean =>
   slice.traceHash !== '' && replaying === null;
 
-/**
- * Attaches the keyboard listeners; returns a function that detaches them. Keys, including `early` ones, are queued
- * until a run is shown.
- */
+/** Attaches the key listeners and returns their remover. All keys, even `early` ones, wait until a run is shown. */
 export function attachKeys(
   app: App,
   screen: StoreApi<Screen>,
@@ -27,8 +24,7 @@ export function attachKeys(
     waiting = undefined;
     for (const event of keys) handle(event);
   };
-  // Key presses are queued in `waiting` until a run has loaded. Replay them in a microtask, so that they run after the
-  // current store update and not during it.
+  // Replay the queued key presses (`waiting`) in a microtask, so that they run after the store update, not during it.
   const unwatch = app.store.subscribe(() => waiting && queueMicrotask(release));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (waiting) waiting.push(event);
@@ -37,8 +33,7 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // True if the event's target is a control that matches the selector `kinds` and was not focused by a click or tap.
-    // Such a control should handle Enter and Space itself.
+    // True if the target matches `kinds` and was not focused by a click or tap, so it handles Enter and Space itself.
     const own = (kinds: string): boolean => !pointed.is(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };

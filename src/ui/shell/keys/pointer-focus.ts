@@ -1,7 +1,4 @@
-/**
- * Selects the controls to track when a mouse or touch focuses them. Without tracking, a later press of Space would
- * activate such a control again and could repeat a payment.
- */
+/** Controls whose focus by mouse or touch is tracked, so that Space does not press them again and repeat a payment. */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
@@ -11,10 +8,7 @@ export interface PointerFocus {
   readonly stop: () => void;
 }
 
-/**
- * Sets `data-pointed` on each control in `root` that is clicked or tapped. Such a control keeps the keyboard focus, but
- * CSS hides its focus ring.
- */
+/** Sets `data-pointed` on each clicked or tapped control in `root`, so that CSS can hide its focus ring. */
 export function watchPointerFocus(root: Document): PointerFocus {
   // Holds every control clicked since the keyboard last moved the focus. The latest one is not enough, because closing
   // a panel may return the focus to a control that was clicked earlier.
@@ -25,7 +19,7 @@ export function watchPointerFocus(root: Document): PointerFocus {
   };
   const onPointerDown = ({ target }: Event): void => {
     const control = target instanceof Element ? target.closest(CONTROL) : null;
-    // Clicking a label focuses its control.
+    // Clicking a label focuses its control, so treat that control as the one pressed.
     const pressed = control instanceof HTMLLabelElement ? control.control : control;
     if (!pressed) return;
     pointed.add(pressed);

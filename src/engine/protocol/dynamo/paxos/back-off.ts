@@ -6,8 +6,8 @@ import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
 /**
- * The most message rounds that a Paxos proposer needs to finish one operation. A proposer that lost to it first backs
- * off for up to this many round times.
+ * The most message rounds that a Paxos operation needs. After its first lost ballot, a proposer backs off for up to
+ * this many round times.
  */
 const ROUNDS = 4;
 

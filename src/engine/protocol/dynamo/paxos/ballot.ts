@@ -1,7 +1,7 @@
 /** Ballots, the proposal numbers of Paxos: totally ordered, and never used twice. */
 import type { Micros, ReplicaId } from '../../../model.ts';
 
-/** A number, and the proposer's id to break ties. */
+/** A Paxos ballot: a proposal number, and the proposer's id to break ties. */
 export type Ballot = readonly [number: number, proposer: ReplicaId];
 
 /** Lower than any ballot that a proposer uses. */

@@ -13,10 +13,7 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/**
- * True if the client has moved on from operation `id` to a later write. `results` keeps only each client's latest
- * result, so it no longer holds that of `id`.
- */
+/** True if the client has made a later write than `id`, whose result is then gone: `results` keeps only the latest. */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 
@@ -48,8 +45,7 @@ function evaluateWrite(
 ): Evaluated {
   const { op } = request;
   const seen = current.value;
-  // Replicas keep the version with the highest timestamp (last write wins). So this write's timestamp must exceed the
-  // current version's, or the order that Paxos chose would be lost.
+  // Replicas keep the highest timestamp, so this write's must exceed the current version's to preserve Paxos's order.
   const time = Math.max(ballotTime(ballot), current.stamp[0] + 1);
   if (op.f === 'update') {
     const made = changedVersion(step, request, op, current, time);

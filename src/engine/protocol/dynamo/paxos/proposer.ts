@@ -130,8 +130,7 @@ function onPromised(
     step.out.note({ kind: 'paxos-recognised', ...header });
     return commit(step, proposer, latest);
   }
-  // If some acceptors missed the latest commit, resend it to them along with the read. A majority must have stored that
-  // commit before a new proposal replaces it.
+  // Resend the latest commit to acceptors that missed it. A majority must store it before a new proposal replaces it.
   read(step, proposer, latest, commits.length < promises.length ? latest : null);
 }
 
@@ -190,10 +189,7 @@ function onChosen(
   commit(step, proposer, proposal);
 }
 
-/**
- * Paxos's commit round: tells all of the key's live replicas to store the chosen version. Only those that served as
- * acceptors count towards the majority of acknowledgements.
- */
+/** Paxos's commit round: all of the key's live replicas store the chosen version, but only acceptors' replies count. */
 function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal): void {
   const request = { kind: 'paxos-commit', ...headerOf(proposer), proposal } as const;
   const { owners } = walkOf(step.state.ring, request.key);
@@ -204,7 +200,9 @@ function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal)
   trackDelivery(step, proposal.version, owners);
 }
 
-/** Called once a majority has stored a commit. If it was another operation's, this one starts a new ballot. */
+/**
+ * Called once a majority has stored a commit. If the commit was another operation's, the proposer starts a new ballot.
+ */
 function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal): void {
   const reply = decidedReply(results, proposer.request.id);
   if (reply) respond(step, proposer, reply);
@@ -220,10 +218,7 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
   out.respond(operation, { ...reply, answeredBy: proposer.answered });
 }
 
-/**
- * Handles an acceptor's rejection. A single rejection aborts a prepare round. A propose round is aborted only when the
- * remaining acceptors can no longer form a majority.
- */
+/** Handles a rejection, which aborts a prepare round at once, but a propose round only if no majority is possible. */
 function onReject(
   step: DynamoStep,
   proposer: Proposer,
@@ -278,10 +273,7 @@ export function onBackOffEnd(step: DynamoStep, operation: OperationId): void {
   if (proposer?.round.name === 'back-off') prepare(step, proposer);
 }
 
-/**
- * Abandons the operation with an unknown outcome: an acceptor may hold its proposal, which a later proposer may
- * complete.
- */
+/** Gives up with an unknown outcome, since an acceptor may hold the proposal and a later proposer may complete it. */
 export function giveUp({ state, out }: DynamoStep, operation: OperationId): void {
   const proposer = state.paxos.proposers.get(operation);
   if (proposer === undefined) return;

@@ -13,10 +13,7 @@ export interface Proposal {
   readonly ballot: Ballot;
   /** The key's next version. Null in a no-op proposal, which leaves the key unchanged. */
   readonly version: DynamoVersion | null;
-  /**
-   * For each client that has tried to write this key, the result of its latest attempt. The list includes the result of
-   * the operation being proposed.
-   */
+  /** The result of each client's latest attempt to write this key, including the operation being proposed. */
   readonly results: readonly ClientResult[];
 }
 
@@ -48,12 +45,9 @@ export type PaxosMessage = Header &
         readonly accepted: Proposal | null;
         readonly committed: boolean;
       }
-    /** Refuses a Prepare or a Propose, because the higher ballot `promised` has been promised. */
+    /** Rejects a Prepare or Propose message, because the acceptor has already promised the higher ballot `promised`. */
     | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
-    /**
-     * `missed` is the latest committed proposal, included if some acceptors may not have it, and otherwise null. The
-     * receiver applies it before reading.
-     */
+    /** `missed` is the latest committed proposal if an acceptor may lack it, else null. It is applied before the read. */
     | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }

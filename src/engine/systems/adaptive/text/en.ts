@@ -1,5 +1,4 @@
 export const text = {
-  // The case study's name, demo captions and closing sentences.
   name: 'Adaptive consistency',
   about:
     'A policy lowers the consistency level when a replica sees trouble. It can be right, needless, late, blind or oscillating.',
@@ -50,7 +49,6 @@ export const text = {
   'measured.3':
     'Two payments can then spend one balance, as they can at QUORUM. Money needs Raft or SERIAL, and a policy cannot lower those. Stale reads in this run: {stale}.',
 
-  // Labels of the choices, sliders and metrics.
   choices: 'Policy',
   'choice.by-load': 'Load policy',
   'choice.by-load.gloss': 'LOCAL_QUORUM at 28/s per replica, ONE at 40/s',

@@ -1,5 +1,4 @@
 export const text = {
-  // The case study's name, demo captions and closing sentences.
   name: 'Adaptive consistency',
   about:
     'Replica को गड़बड़ दिखे तो policy consistency level घटा देती है। यह सही भी हो सकता है, और बेवजह, देर से या बार-बार भी।',
@@ -51,7 +50,6 @@ export const text = {
   'measured.3':
     'तब दो पेमेंट एक ही बैलेंस ख़र्च कर सकते हैं, जैसे QUORUM पर भी। पैसे के लिए Raft या SERIAL चाहिए, और policy उन्हें घटा नहीं सकती। इस रन में stale read: {stale}।',
 
-  // Labels of the choices, sliders and metrics.
   choices: 'नीति',
   'choice.by-load': 'लोड के हिसाब से',
   'choice.by-load.gloss': 'एक replica पर 28/s: LOCAL_QUORUM; 40/s: ONE',

@@ -52,7 +52,6 @@ export const text = {
   'measured.3':
     'That depends on the level. Requests refused or timed out in this run: {unanswered}.',
 
-  // Labels of the choices, sliders and metrics.
   choices: 'Consistency level',
   'choice.one': 'ONE',
   'choice.one.gloss': 'Any 1 of the 9 replicas',
@@ -105,7 +104,6 @@ export const text = {
   'reading.delhi-in-partition': 'Availability in Delhi during the partition',
   'reading.south-in-partition': 'Availability elsewhere during the partition',
 
-  // Labels on the map.
   'cut.all-apart': 'All cities apart',
   'cut.two-racks': 'Two of Mumbai’s racks',
 };
