@@ -88,7 +88,6 @@ export const CLAIMS: Claim[] = [
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
-  // Expect about 300 lost payments (30 per second in the 10 s partition), worth about Rs 16,500 at Rs 55 each.
   ...about('calm', 'dual-writes', 'moved', ...UNNOTICED),
   // About 300 payments (30 a second for the 10 s partition), averaging Rs 55, are recorded only in the old database.
   ...about(

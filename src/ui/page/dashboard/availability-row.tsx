@@ -51,7 +51,7 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-/** The label for the clients on one side of a partition: the side's name, or "All clients" if it is the only side. */
+/** Labels the clients on one side of a partition: by the side’s name, or "All clients" if the other sides have none. */
 function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
   const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
   return asked.length === 1 && asked[0]!.name === side.name
