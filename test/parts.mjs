@@ -5,13 +5,13 @@
 
 const SWARM_RUNS = 5000;
 
-/** A test file runs on one core, so split a long file by test title. */
+/** Splits tests into two parts by title, so that a slow file, which uses only one core, can run as two jobs. */
 const byTitle = (paths, titles, matching, others) => ({
   [matching]: { paths, titles },
   [others]: { paths, titles: `^(?!.*${titles})` },
 });
 
-/** The Vitest parts of `npm run prove`. A test file belongs to the part with the longest matching prefix in `paths`. */
+/** The groups of Vitest tests in `npm run prove`. A file belongs to the group whose `paths` has its longest prefix. */
 const VITEST = {
   ...byTitle(['test/swarm/swarm.test.ts'], 'is found', 'swarm-bugs', 'swarm-promises'),
   'swarm-changes': {
@@ -30,7 +30,7 @@ const VITEST = {
   rest: { paths: ['test/'] },
 };
 
-/** Playwright shards by test count, not duration, so slow specs get their own shards. */
+/** Slow specs get their own shards, because Playwright balances shards by test count rather than duration. */
 const BROWSERS = {
   'browsers-sizes': { paths: ['test/e2e/every-size.'], shards: 3 },
   'browsers-lessons': { paths: ['test/e2e/lessons.'], shards: 2 },

@@ -18,7 +18,7 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** The hosts on this landmass. One that has none can borrow the hosts of the landmass named in `follows`. */
+  /** The hosts on this landmass. If empty, the hosts of the landmass named in `follows` are used. */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }

@@ -21,7 +21,7 @@ const inlineHashes = (html: string, tag: 'script' | 'style'): readonly string[] 
     .filter((text) => text !== '')
     .map(hashOf);
 
-/** Matches `style` and event handler attributes, which the policy's hashes do not allow. */
+/** Matches inline `style` and event handler attributes, which the Content Security Policy would block. */
 const INLINE_ATTRIBUTE = /<[a-z][^<>]*\s(style|on[a-z]+)=/;
 
 export function policyOf(html: string, isSingleFile: boolean): string {

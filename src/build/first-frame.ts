@@ -6,7 +6,7 @@ import type { Plugin } from 'vite';
 /** Markup shown before any script runs, prerendered from the app's own components. */
 interface FirstFrameModule {
   firstFrame(): string;
-  /** Markup of the map's outlines. Separate because it stays in the page when React replaces `firstFrame`. */
+  /** Markup of the map's outlines. It is separate from `firstFrame` because React does not replace it. */
   outlines(): string;
   readonly head: {
     readonly title: string;

@@ -2,8 +2,8 @@
 import type { Rolldown } from 'vite';
 
 /**
- * The bundle's first chunk: everything that `main.tsx` imports, directly or not. The engine and d3 are left out so that
- * only the parts in use are loaded. The service worker is left out because it is a separate entry.
+ * The startup chunk: the static imports of `main.tsx`. It excludes the service worker (a separate entry), and the
+ * engine and d3 (so that only their used parts load).
  */
 export const FIRST_LOAD: Rolldown.CodeSplittingGroup = {
   name: 'first',

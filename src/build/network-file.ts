@@ -1,7 +1,7 @@
 /** Serves the app's LAN URLs: a page opened at 127.0.0.1 needs them to share links with other devices. */
 import type { Plugin } from 'vite';
 
-/** Endpoint that returns the page's LAN URLs as a JSON list, most likely first. */
+/** Endpoint that returns the page's LAN URLs as a JSON list. The URL most likely to be reachable comes first. */
 export const NETWORK_PATH = '/network.json';
 
 export function networkFile(): Plugin {

@@ -24,7 +24,10 @@ export interface BatchReport {
   readonly asShipped?: true;
 }
 
-/** A warning that `runs` runs skipped requests or hit a key's size limit. The other fields describe the first one. */
+/**
+ * Warns that some runs skipped requests or hit a key's size limit. `runs` counts them; the other fields describe the
+ * first such run.
+ */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
   readonly runs: number;

@@ -67,7 +67,8 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Cutting enough links causes an outage in any consistent system, so one is a failure only if it was the sole goal.
+  // Any consistent system has an outage if enough links are cut. So an outage fails the command only if it was the only
+  // goal of the search.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

@@ -145,7 +145,7 @@ const OPTIONS = {
   list: { type: 'boolean' },
 } as const;
 
-/** Parses a command's arguments. `words` are the messages in the language that `--lang` names. */
+/** Parses a command's arguments. Also returns `words`, the CLI's messages in the language chosen with `--lang`. */
 export function parsed<const Options extends NonNullable<ParseArgsConfig['options']>>(
   argv: readonly string[],
   options: Options,

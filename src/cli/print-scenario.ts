@@ -9,7 +9,7 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // Omit the scenario's alternative `strategies` if the run has applied one, or if its settings make them invalid.
+  // Omit `strategies` if the run has already applied one, or if they are invalid under the run's settings.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -17,7 +17,10 @@ export function scenarioText(run: Run): string {
   return indented.length <= LIMITS.text ? indented : `${JSON.stringify(file)}\n`;
 }
 
-/** Updates the modes that guarantee each invariant (`promisedIn`), since the run's settings can change the guarantee. */
+/**
+ * Adds or removes the current mode in each invariant's `promisedIn`, because the run's settings can change what the
+ * mode guarantees.
+ */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;
   const mode = modeOf(scenario);

@@ -61,7 +61,10 @@ export interface RunReport extends Findings {
   readonly consistency: {
     /** Result of the linearizability check, which covers register keys only. */
     readonly linearizable: Measures['verdict'];
-    /** Keys not checked for linearizability (CRDTs, payments), as `service/key`. Absent if none was used. */
+    /**
+     * The keys that the linearizability check skips (CRDTs, payments), as `service/key`. Absent if no operation used
+     * such a key.
+     */
     readonly unchecked?: { readonly operations: number; readonly keys: readonly string[] };
     readonly violated: 0 | 1;
     readonly violations: number;

@@ -53,7 +53,7 @@ export function serveCommand(
   return { usage, run };
 }
 
-/** Returns no interfaces on systems that refuse to list them, such as Android. */
+/** Lists the network interfaces. The result is empty on systems that forbid listing them, such as Android. */
 function listed(interfaces: () => Interfaces): Interfaces {
   try {
     return interfaces();

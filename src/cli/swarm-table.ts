@@ -16,7 +16,10 @@ interface Row {
   readonly sound: { readonly runs: number; readonly broken: number };
 }
 
-/** Builds the table of injected bugs. Each gets up to `runs` seeds with the bug, and `runs` without it. */
+/**
+ * Builds a table that shows whether each injected bug is caught within `runs` seeds, and whether `runs` seeds pass
+ * without the bug.
+ */
 export async function bugTable(
   bugs: readonly Bug[],
   from: number,

@@ -13,9 +13,8 @@ interface Share<Input> {
 }
 
 /**
- * Returns a function that runs `work` on worker threads for each index below `count`, and resolves to the ordered
- * results. Its `hear` callback gets each result and returns true to stop that thread. Call `onThreads` last in its
- * module: workers load the same bundle and do their work inside the call.
+ * Returns an ordered parallel map that runs `work` on worker threads. A thread stops if `hear` returns true for its
+ * result. Call this last in a module: workers do their work inside the call.
  */
 export function onThreads<Input, Result>(
   role: string,

@@ -50,7 +50,10 @@ const FIRST_CALL = (CALLERS + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
-/** Returns `time` as a 32-bit integer if it fits, which V8 stores inline. A boxed float makes a record a third larger. */
+/**
+ * Saves memory by converting `time` to a 32-bit integer if it fits. V8 boxes floats, which makes a record a third
+ * larger.
+ */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
 /** Returns `list` plus `item` in an array of exact size; `[...list, item]` over-allocates. */
@@ -74,7 +77,10 @@ export interface Content {
   readonly is?: Json;
 }
 
-/** True if `data` is the content's only field. Copying it directly is then much faster than an object spread. */
+/**
+ * True if `data` is the content's only field. Callers can then copy that field alone, which is much faster than an
+ * object spread.
+ */
 export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
 
 export interface Value extends Content {
@@ -111,7 +117,7 @@ export interface Replacement {
   readonly amount: number;
 }
 
-/** A position in a replicated log that can fork. Positions are ordered by the branch's rank, then by the index. */
+/** A position in a replicated log that can fork into branches. Ordered by `branch`, then by `index`. */
 export type LogPosition = readonly [branch: number, index: number];
 export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
   (a[0] - b[0] || a[1] - b[1]) < 0;
@@ -121,7 +127,7 @@ export interface Request {
   readonly id: OperationId;
   readonly client: ClientId;
   readonly op: Operation;
-  /** For a type-specific operation (`act`): the content that the client last saw for the key, if any. */
+  /** The key's content as the client last saw it, if any. Used by operations specific to a data type (`act`). */
   readonly shown?: Content;
   /** For a read: the highest log position that the client's session has seen (`Reply.position`). */
   readonly after?: LogPosition;
@@ -220,7 +226,7 @@ export type Input<T extends ProtocolTypes> =
       readonly now: Micros;
       readonly steady?: Micros;
       readonly members: readonly ReplicaId[];
-      /** Positive sequence number of the operator's request. Defaults to the highest that the replica knows, plus 1. */
+      /** The request's sequence number, starting at 1. Defaults to one more than the highest the replica has seen. */
       readonly order?: number;
     }
   | {
@@ -234,9 +240,12 @@ export type Input<T extends ProtocolTypes> =
       readonly delay: Micros;
       /** Positive sequence number of the operator's request. A later request has a higher one. */
       readonly order?: number;
-      /** The highest epoch (the number of a forced takeover) on any replica. The new takeover's epoch must exceed it. */
+      /** The highest epoch on any replica, which the new epoch must exceed. Each forced takeover starts an epoch. */
       readonly after?: number;
-      /** Set if the replica taking over already leads. It then loses to any other takeover from the same epoch. */
+      /**
+       * Set if this replica is already the leader and is only changing the voters. A concurrent takeover by a
+       * non-leader then wins.
+       */
       readonly yields?: true;
     }
   | {
@@ -270,8 +279,8 @@ export type Input<T extends ProtocolTypes> =
 export interface Out<T extends ProtocolTypes> {
   send(to: ReplicaId, message: T['Message']): void;
   /**
-   * Starts or restarts a timer without waiting for the disk. The delay is uniform in [min, max] or, given `mean`, `min`
-   * plus an exponential delay, capped at `max`.
+   * Starts or restarts a timer without waiting for the disk. The delay is uniform in [min, max]. If `mean` is given, it
+   * is instead `min` plus an exponential delay, capped at `max`.
    */
   setTimer(timer: T['Timer'], min: Micros, max: Micros, mean?: Micros): void;
   cancelTimer(timer: T['Timer']): void;
@@ -284,14 +293,14 @@ export interface Out<T extends ProtocolTypes> {
    */
   persist(record: T['Record'], wait?: boolean): void;
   /**
-   * Appends to the journal without delaying any effect. Returns true if the disk is instant and has already
+   * Appends to the journal without making later effects wait for the disk. Returns true if the record is already
    * synced; otherwise a `synced` input follows.
    */
   persistMeanwhile(record: T['Record']): boolean;
   note(note: T['Note']): void;
   /**
-   * Calls another service as a client; the reply arrives as a `returned` input. Each `attempt` tries that service's
-   * next replica, nearest first. `era` is the caller's Raft term, since a new leader counts attempts from 0 again.
+   * Calls another service; the reply arrives as a `returned` input. Each `attempt` tries the next replica, nearest
+   * first. `era`, the caller's Raft term, tells different leaders' attempts apart.
    */
   call(service: string, request: Request, attempt: number, era: number): void;
 }
@@ -345,7 +354,10 @@ export interface ReplicaStorage<T extends ProtocolTypes> {
 
 /** A log that can fork and roll back applied entries, as after a forced takeover or in a blockchain. */
 export interface Branches<T extends ProtocolTypes> {
-  /** Ranks this replica's branch of a forked log; the highest survives reconnection. 0 if no fork is possible yet. */
+  /**
+   * The rank of this replica's branch of the log. When branches meet, the highest rank wins. 0 if the log cannot have
+   * forked yet.
+   */
   rank(replica: ReplicaStorage<T>): number;
   /** The client operation ids in this replica's log from index `from` on, in order, including those in a snapshot. */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
@@ -362,8 +374,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   bytes(message: T['Message']): number;
   messageClass(message: T['Message']): MessageClass;
   /**
-   * How long a host takes to process this message, given that it takes `unit` for a client request. A result of 0 lets
-   * the message bypass the host's queue. If this is undefined, every message takes `unit`.
+   * The time that a host needs to process this message; 0 bypasses the host's queue. Defaults to `unit`, the time for
+   * one client request.
    */
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
   /** The reply to send when a full queue rejects this message; null for none. */
@@ -392,13 +404,16 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   versions(state: T['State']): readonly HeldVersion[];
   /** Optional fast lookup of one key's entry in `versions`. */
   versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
-  /** The hints that this replica stores for other replicas, each with its intended owner. Empty under Raft. */
+  /**
+   * The hints that this replica stores, each with its intended owner. Raft has none, except for data still being
+   * carried over after a protocol switch.
+   */
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
   /**
-   * The replicas that the latest requested membership change should make the voters, as far as this replica knows.
-   * Absent if the protocol has no membership changes.
+   * The voters named in the latest membership change that this replica knows of. Absent if the protocol has no
+   * membership changes.
    */
   wanted?(state: T['State']): readonly ReplicaId[];
   /** How the protocol's log can fork, e.g. in a blockchain. Absent if it never rolls back an applied entry. */

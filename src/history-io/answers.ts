@@ -14,7 +14,7 @@ export function withWholeSteps(value: unknown): unknown {
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
 }
 
-/** For each model: the operation whose `nil` result means "empty", and the empty value that replaces that `nil`. */
+/** For some operations, a `nil` result means "empty". Maps each model to that operation and its empty value. */
 const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>> = {
   'kv-append': ['get', ''],
   set: ['read', []],
@@ -63,8 +63,8 @@ function hasSameSteps(asked: Steps, answered: Steps): boolean {
 }
 
 /**
- * Warns if a completion's value differs from its invocation's, and throws if a transaction's steps differ. `events`
- * must already fit their model.
+ * Compares each completion with its invocation: warns if the value differs, and throws if a transaction's steps differ.
+ * `events` must already be valid for their data model.
  */
 export function compareAnswers(
   events: readonly RecordedEvent[],

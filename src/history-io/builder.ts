@@ -74,7 +74,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Set if the first transaction has no invocation event. It is thrown if a later transaction does have one. */
+  /** The error to throw if a history that began without invocation events turns out to contain one. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -163,7 +163,7 @@ export class HistoryBuilder {
     const events = this.events.map((event) => spelledOut(model, event));
     events.forEach((event, at) => this.check(model, event, at));
     compareAnswers(events, this.lines, this.warnings);
-    // `init: null` gives a register the initial value null. For other models, it means that none was given.
+    // For a register, `init: null` is a real initial value. For other models, it means "no initial value given".
     const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
     const absent = this.absentKeys();
     const possible = hasInit ? [] : initialCandidates(model, events, absent, named !== undefined);
@@ -196,8 +196,8 @@ export class HistoryBuilder {
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing` maps each key known to exist to the kind of operation that proved it. `before` holds, for each
-    // process, what `existing` said about the key of its latest operation when that was invoked.
+    // `existing`: the keys known to exist, and whether a write or a read proved it. `before`: by process, the key's
+    // entry in `existing` when the current operation began.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -249,8 +249,8 @@ export class HistoryBuilder {
       }
       const { key, line: since } = asked.get(process)!;
       const same = pair !== null && String(pair[0]) === key;
-      // `same` is true if this completion event has the same key as its invocation. An `ok` event must have it. A
-      // failed event need not, because its value may be an error instead of a [key, value] pair.
+      // An `ok` event must have the same key as its invocation. Other completions may carry an error instead of a [key,
+      // value] pair.
       if (!same && type === 'ok') {
         const answered = pair === null ? inputExcerpt(value) : `${f} ${inputExcerpt(pair[0])}`;
         const parameters = {

@@ -71,7 +71,10 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
   counter: 'eventual-counter',
 };
 
-/** Returns the eventually consistent variant of a set or counter history's model if the history meets it, else null. */
+/**
+ * If this set or counter history is valid under eventual consistency, returns that weaker model. Otherwise returns
+ * null.
+ */
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
   if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;

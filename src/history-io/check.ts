@@ -55,7 +55,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         | 'ambiguous'
         | 'unsettled'
         | 'behind';
-      /** The initial state used for the check. If it was inferred and not given in the file, `assumed` holds it too. */
+      /** The initial state used for the check. `assumed` repeats it if it had to be inferred from the history. */
       readonly init: unknown;
       readonly assumed: { readonly value: unknown } | null;
       readonly judgement: Omit<Judgement, 'model'> & {
@@ -82,7 +82,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | {
       readonly kind: 'transactions';
       readonly verdicts: Readonly<Record<TransactionLevel, Verdict>>;
-      /** An explanation of the violation, for the weakest consistency level that is violated. */
+      /** Explains the violation of the weakest consistency level that fails. */
       readonly explanation: Explanation | null;
     }
   | { readonly kind: 'broken'; readonly problem: RecordProblem }
@@ -100,7 +100,7 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   if (isUnchecked(record.history.model)) return uncheckedRecord(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
-  // A history in which no operation has a result passes trivially but may be misparsed, so report unknown.
+  // If no operation has a result, the file may have been misparsed. Report `unknown` instead of a trivial pass.
   const isUnanswered = !hasResults(record.history) && !record.isDeclared;
   const { ifAnswered } = record;
   const isAmbiguous = ifAnswered && recordVerdict(judgeRecord(ifAnswered, options)) !== 'ok';
@@ -246,8 +246,8 @@ function bestOf(history: RecordedHistory, values: readonly unknown[], options: J
   let latest = -1;
   for (const init of values) {
     const found = judged({ ...history, init }, { ...options, explained: false });
-    // `until` is how many events are valid under this initial value. An inconclusive check counts as valid to the end,
-    // so it beats any initial value that leads to a violation.
+    // `until` counts the events before the first violation. An inconclusive check counts all events, so it ranks above
+    // any violation.
     const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
     if (until > latest || found.verdict === 'ok') best = init;
     latest = Math.max(latest, until);
@@ -335,7 +335,7 @@ export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
   return worst(Object.values(judged.verdicts));
 }
 
-/** The verdict shown to users. If the history's model has no linearizability check, it is unknown rather than ok. */
+/** The verdict shown to users. It is `unknown` if the history's data model has no linearizability check. */
 export const findingOf = (judged: JudgedRecord): Verdict | 'broken' =>
   judged.kind === 'history' && isUnchecked(judged.judgement.model)
     ? 'unknown'

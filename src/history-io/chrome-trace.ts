@@ -189,8 +189,7 @@ function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): Trace
         ? { pid: PROCESS.clients, tid: -1 - end, ts }
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
-    // In the Chrome trace format, arrows must attach to slices (timed spans). These are 1 µs long, so they never partly
-    // overlap.
+    // Chrome trace arrows must attach to a slice (a timed span). Use 1 µs slices, which cannot partly overlap.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

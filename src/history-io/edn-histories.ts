@@ -115,7 +115,8 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // If a bracketed history fails, parsing goes on to the next. An unbracketed one is the whole file, so throw.
+      // Without brackets the file holds a single history, so an error is fatal. Otherwise only the current history
+      // fails.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

@@ -58,7 +58,10 @@ export class EdnText {
   /** Line number of `text[counted]`. */
   private line: number;
   private counted = 0;
-  /** Buffer length at which an incomplete value is parsed again. Doubles each time, to avoid quadratic work. */
+  /**
+   * After an incomplete value, parsing waits until the buffer is this long. Doubling it each time avoids quadratic
+   * work.
+   */
   private retryLength = 0;
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
   readonly comments: string[] = [];
@@ -154,7 +157,7 @@ export class EdnText {
 
   private lineAt(position: number): number {
     if (position < this.counted) {
-      // Count backwards from the last counted point. Only errors that cite an earlier opening bracket need this.
+      // Count lines backwards. This happens only when an error points to an earlier opening bracket.
       return this.line - newlines(this.text, position, this.counted);
     }
     this.line += newlines(this.text, this.counted, position);
@@ -179,7 +182,8 @@ export class EdnText {
     for (;;) {
       let code = this.text.charCodeAt(this.at);
       while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.at);
-      // Fast path: `"` (34) and every ASCII character after `#` (35) but `;` (59) cannot start a space or comment.
+      // Fast path: stop at any ASCII character that cannot start whitespace or a comment. 34 is `"`, 35 is `#` and 59
+      // is `;`.
       if (code === 34 || (code > 35 && code !== 59 && code < 128)) return;
       this.match(SPACE);
       if (this.text[this.at] === ';') {

@@ -25,8 +25,7 @@ export interface ExplainedRecordOperation {
 
 export interface Explanation {
   /**
-   * The operations that the explanation mentions. If `contradiction` is set, it shows that the first of them would have
-   * to come both before and after the second.
+   * The operations involved. If `contradiction` is set, the first would have to come both before and after the second.
    */
   readonly operations: readonly ExplainedRecordOperation[];
   readonly contradiction: OrderCycle | null;
@@ -66,7 +65,7 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
   'incompatible-order': 'disorder',
 };
 
-/** The `flaw` to show when explaining an anomaly that a single read reveals. Null for a dependency cycle. */
+/** Maps an anomaly to the kind of faulty read that its explanation shows. Null for a dependency cycle. */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
@@ -87,7 +86,7 @@ function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): b
   return type === 'fail' && f !== 'read' && JSON.stringify(made) === JSON.stringify(value);
 }
 
-/** Explains a violation without a proof, by naming the operation that completes at the violating event `firstBad`. */
+/** Fallback explanation when no proof was found: names the operation that completes at event `firstBad`. */
 export function explainUnproven(
   firstBad: number,
   operations: readonly RecordedOperation[],
@@ -151,8 +150,8 @@ export function explainTransactions(
 }
 
 /**
- * Rewrites a dependency cycle to make it easier to read. It applies when a single reader saw write A but returned an
- * older value. The new cycle says that this reader must come both after A and before A.
+ * Restates a cycle caused by one stale read in a simpler form: the read must come both after and before the write that
+ * it missed.
  */
 function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);

@@ -19,7 +19,7 @@ export interface InitialCandidates {
 export interface SuspectInitialValue {
   readonly key: string | null;
   readonly value: unknown;
-  /** True if the value is not accepted as the key's initial value, so reading it is a bug in the system under test. */
+  /** True if this cannot be the key's initial value. The read then shows a bug in the system under test. */
   readonly isRejected: boolean;
 }
 
@@ -47,7 +47,7 @@ export function initialCandidates(
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
     const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
-    // If nil was never written to the key, then finding it absent or nil means that its initial value was nil.
+    // If nil was never written to the key, a read of nil or "not found" means that the initial value was nil.
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
@@ -73,13 +73,13 @@ export function initialCandidates(
 type KeysByValue = Map<string, Set<string | null>>;
 
 /**
- * For each value, tracks which keys it was written to, and which keys returned it in a read before it had been written
- * to them. Events must be fed in history order.
+ * Tracks the keys to which each value was written, and the keys from which it was read before being written there. Feed
+ * it events in history order.
  */
 class Origins {
   private readonly given: KeysByValue = new Map();
   private readonly unwritten: KeysByValue = new Map();
-  /** The values that were read before being written to any key, such as an initial 0 that all keys share. */
+  /** Values that a read returned before any write stored them under any key, e.g. a shared initial 0. */
   private readonly early = new Set<string>();
 
   written(key: string | null, value: unknown): void {
@@ -98,14 +98,14 @@ class Origins {
     return this.given.get(JSON.stringify(value))?.has(key) === true;
   }
 
-  /** True if the value was read from the key before it was written there. */
+  /** True if a read of `key` returned `value` when nothing had yet written that value to that key. */
   isUnwritten(key: string | null, value: unknown): boolean {
     return this.unwritten.get(JSON.stringify(value))?.has(key) === true;
   }
 
   /**
-   * True if `value` seems to belong to another key, which suggests that the store mixed up keys: it was written only to
-   * other keys, and no read returned it before that write.
+   * True if `value` was written only to other keys, and was never read before being written. This suggests that the
+   * store mixed up its keys.
    */
   isAnothers(key: string | null, value: unknown): boolean {
     const name = JSON.stringify(value);
@@ -114,8 +114,8 @@ class Origins {
   }
 
   /**
-   * Returns a doubt about `value` as this key's initial value, if the history wrote that value to another key before it
-   * was read here. That suggests that the store mixed up its keys. Otherwise returns null.
+   * Flags `value` as a doubtful initial value if it was written to another key before being read from this one. The
+   * store may have mixed up its keys.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
@@ -192,14 +192,14 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // Only a failed write rules out an initial value. A cas may fail because the register already held its new value.
+    // Ignore a failed cas: it may have failed because the register already held the value that it tried to write.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
   return failed;
 }
 
-/** Infers several registers' initial values: a value that a transaction read before anyone wrote it is initial. */
+/** Infers each register's initial value from transactions: a value read before any write of it must be initial. */
 function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   const origins = new Origins();
   const table = new Map<string, unknown>();

@@ -152,7 +152,7 @@ export class JsonLines implements Notation {
         known: MODELS.join(', '),
       });
     }
-    // The whole history is on one line of the file, so errors name an event's index instead of a line number.
+    // The whole history is on one line, so errors report an event index instead of a line number.
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;

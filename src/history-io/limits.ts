@@ -1,4 +1,4 @@
-/** Limits apply per history. Files are unlimited: they are streamed, one history at a time. */
+/** Size limits for one history. A file can be any size, because its histories are streamed one at a time. */
 export const RECORD_LIMITS = {
   line: 64_000_000,
   /** Maximum characters in one EDN event. Large, because a set's final read lists every element. */

@@ -1,4 +1,7 @@
-/** The operations and value shapes of each model, and model inference for histories that name none. */
+/**
+ * Defines the operations and values that each data model allows, and infers the model of a history that does not
+ * declare one.
+ */
 import type { RecordedEvent, RecordedModel } from '../engine/index.ts';
 import { withWholeSteps } from './answers.ts';
 
@@ -108,8 +111,8 @@ export const isTransaction = (value: unknown): value is readonly Step[] =>
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
 /**
- * Checks an event against the data model, and returns null if it fits. Otherwise returns `{ expected }`, which holds
- * the shape that the value should have, or null if the model has no such operation.
+ * Returns null if the event fits the data model. Otherwise `expected` is the shape that its value should have, with
+ * `expected: null` for an unknown operation.
  */
 export function misfit(
   model: RecordedModel,

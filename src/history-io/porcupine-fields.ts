@@ -77,7 +77,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // Assume Porcupine's example operation codes. A read with a value, or a write without one, shows that they differ.
+  // Numeric operation codes are assumed to follow Porcupine's example. If a read has a value or a write has none, the
+  // file must use other codes, so reject it.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -96,7 +97,10 @@ export interface Answer {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
-  /** Set if the file's status text is unrecognized and may mean a reply or a timeout: the status if it is a reply. */
+  /**
+   * Set when the file's status text is unrecognized and could mean a reply or a timeout. Holds the status to use if it
+   * was a reply.
+   */
   readonly ifAnswered?: Status;
 }
 
@@ -113,14 +117,17 @@ const FLAGS = new Map<string, readonly [yes: Status, no: Status]>([
   ['unknown', ['unknown', 'ok']],
 ]);
 export const STATUS_FIELDS: readonly string[] = [...FLAGS.keys()];
-/** Precedence when status fields disagree: the earliest in this list, the most cautious, wins. */
+/** If status fields disagree, the status listed first here wins. The most cautious status comes first. */
 const CAUTION: readonly Status[] = ['unknown', 'absent', 'mismatch', 'fail'];
 
 interface Stated {
   readonly text: string;
   /** The parsed status; null if the field's value is not recognized. */
   readonly status: Status | null;
-  /** True for a boolean status. An ambiguous one, like `ok: false` on a read, is ignored if another field gives one. */
+  /**
+   * True if the field is a boolean. An ambiguous boolean, like `ok: false` on a read, is ignored when another field
+   * reports a failure or a missing key.
+   */
   readonly isFlag: boolean;
   readonly isError: boolean;
 }

@@ -1,7 +1,6 @@
 /**
- * Translates the versioned store of MIT 6.5840's labs into a strict compare-and-set register of `[value,
- * version]`. A get returns both; a put succeeds only with the current version (0 if the key is absent). The value
- * of each expected version is looked up in the history.
+ * Translates histories of the versioned key-value store in MIT 6.5840's labs, where a put must name the current version
+ * (0 for a new key), into strict compare-and-set on `[value, version]` pairs.
  */
 import { isRead } from './porcupine-fields.ts';
 import type { Answer, PorcupineRequest } from './porcupine-fields.ts';

@@ -127,7 +127,8 @@ export class PorcupineHistory {
     const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, from, to, callLine, line }, at) => {
       const { f, asked, type, answered } = translated[at]!;
-      // An operation of unknown outcome never ends. Any other with no return time had no effect and ends at its call.
+      // An operation with an unknown outcome (`info`) never ends. Otherwise, a missing return time means that the
+      // operation had no effect, so it ends as soon as it is called.
       const end = type === 'info' ? null : (to ?? from);
       const about = {
         process: processes.take(client, from, end),
@@ -144,7 +145,10 @@ export class PorcupineHistory {
     return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
   }
 
-  /** Returns a copy that takes each unrecognized status as a real reply instead of a timeout. Null if there is none. */
+  /**
+   * Returns a copy of the history in which unrecognized statuses count as replies, not timeouts. Null if all statuses
+   * are recognized.
+   */
   ifAnswered(): PorcupineHistory | null {
     if (!this.operations.some(({ answer }) => answer.ifAnswered)) return null;
     const other = new PorcupineHistory(new HistoryBuilder());
@@ -179,13 +183,13 @@ function asWritten({ request, answer: { status, value }, line }: Exchange): Tran
 }
 
 /**
- * Splits a client into several sequential processes when its operations overlap, or continue after one that got no
+ * Assigns a client's operations to sequential processes. A process cannot be reused until its last operation has had a
  * reply.
  */
 class Processes {
   /**
-   * For each client: how many Jepsen-style sequential processes its operations have been split into (`count`), and when
-   * each process's last operation ended, after which it can be reused (`ends`).
+   * For each client: the number of processes so far (`count`), and the time at which each becomes free for another
+   * operation (`ends`).
    */
   private readonly clients = new Map<string, { count: number; ends: Map<string, Time> }>();
 

@@ -70,10 +70,13 @@ class Unfenced implements Notation {
 
 const unfenced = (text: string): string => text.replace(/^[ \t]*(?:```|~~~).*$/gm, '');
 
-/** Matches the start of JSON. A bracket and a comma are not enough, as Jepsen's EDN lists may contain commas too. */
+/**
+ * Matches the start of a JSON text. It looks past the opening bracket, because Jepsen's EDN format also uses brackets
+ * and commas.
+ */
 const JSON_BEGINS = /^\s*(?:\{\s*["}]|\[[\s[]*(?:\{\s*"|(?:[-\d.]+|"[^"]*")\s*,\s*["\d{[-]))/;
 
-/** Matches the start of a Jepsen log: an event, or an ordinary line (such as INFO), as those may precede the events. */
+/** Matches the first line of a Jepsen log: either a history event or an ordinary log message (INFO, WARN, ...). */
 const LOGGED =
   /^(?:[^\r\n]*\s:(?:invoke|info)\s|(?:[\d\s:.,T+-]{10,}\S*\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 

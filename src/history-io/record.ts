@@ -13,8 +13,8 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
       /** Source line of each event, or null if the history is on a single line. */
       readonly lines: readonly number[] | null;
       /**
-       * A second interpretation of the history, present only if some status values in the file are ambiguous. It treats
-       * those operations as answered, whereas the main one treats their outcome as unknown.
+       * An alternative reading of the history, in which operations with an ambiguous status count as answered instead
+       * of unknown. Absent if no status is ambiguous.
        */
       readonly ifAnswered?: ReadRecord;
     })

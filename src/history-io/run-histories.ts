@@ -29,7 +29,7 @@ export function runText(seen: ObservedRun, format: WrittenFormat, updates = fals
   );
 }
 
-/** Converts a history to Jepsen's transaction format. That holds only registers, so an `unchecked` one is left as is. */
+/** Converts a register history to Jepsen's transaction format. Other histories (`unchecked`) are returned unchanged. */
 const forJepsen = (history: TimedHistory): TimedHistory =>
   history.model === 'unchecked' ? history : asTransactions(history);
 

@@ -36,7 +36,7 @@ export class RunLog implements Observer {
   private order = 0;
   /** The message just delivered to a replica, until that replica has processed it. */
   private taken: Mutable<Passage> | null = null;
-  /** The log has every message that ended after this time. */
+  /** The time when logging began. Messages delivered or lost before then are not in the log. */
   since: Micros = 0;
 
   /** Clears the log and seeds it with the simulation's in-flight messages. */
@@ -68,7 +68,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // A replica may process the message after it arrives, so remember it for `stepped` to correct its end time.
+    // Remember the message, so that `stepped` can correct its end time if the replica processes it later.
     this.taken = flight.to >= 0 ? passage : null;
   }
 
@@ -81,7 +81,7 @@ export class RunLog implements Observer {
     this.end(flight, flight.death?.at ?? flight.dueAt);
   }
 
-  /** Logs a lost `packet` that is retransmitted as an entry of its own. Its `message` keeps the original entry. */
+  /** Gives the lost `packet` its own log entry. The retransmitted `message` keeps the original entry. */
   resent(packet: Flight, message: Flight): void {
     const passage = this.passagesById.get(message.id);
     if (!passage) return;

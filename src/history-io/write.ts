@@ -40,7 +40,7 @@ function header(history: RecordedHistory): string {
   return `;; {${fields.join(', ')}}`;
 }
 
-/** True if every event has a key. The key then goes in the value, like Jepsen's independent keys. */
+/** True if every event has a key. Values are then written as `[key value]`, as in `jepsen.independent`. */
 const isKeyed = ({ events }: RecordedHistory): boolean => events.every(({ key }) => key !== null);
 
 function ednEvents(history: TimedHistory): string[] {

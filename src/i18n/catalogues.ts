@@ -2,7 +2,10 @@
 import type { ValueKind } from './datatypes/record.ts';
 import type { Language } from './load.ts';
 
-/** A translation module. It exports its messages by language name, or as `about(kind)` if they vary by data type. */
+/**
+ * A translation module. It exports its messages under the language's name, or exports the function `about` if the
+ * messages depend on the data type.
+ */
 type CatalogueFile<T> =
   | { readonly about: (kind: ValueKind) => T }
   | { readonly about?: never; readonly en: T }

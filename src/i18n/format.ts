@@ -5,7 +5,7 @@ export function count(value: number): string {
   return grouped.format(value);
 }
 
-/** A count with its noun. Only 1 is singular, also in Hindi, where `Intl.PluralRules` would include 0. */
+/** Formats a count with its noun. Only 1 is singular; `Intl.PluralRules` would also make 0 singular in Hindi. */
 export const plural = (n: number, one: string, many = `${one}s`): string =>
   `${count(n)} ${n === 1 ? one : many}`;
 

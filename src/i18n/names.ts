@@ -15,8 +15,8 @@ export const fibreName = (words: Messages, id: string): string => nameOrId(words
 export const cutName = (words: Messages, id: string): string =>
   Object.hasOwn(words.cuts, id) ? nameOrId(words.cuts, id) : placeName(words, id);
 /**
- * Lists the display names of the partition sides `ids`. A side that has no name in `table` is named after its sites;
- * its id is their ids joined with "+".
+ * Lists the display names of partition sides. An id missing from `table` is read as site ids joined by "+", and those
+ * sites are listed.
  */
 function sidesName(
   words: Messages,
@@ -31,7 +31,7 @@ function sidesName(
   return list(names, words.and);
 }
 
-/** Names partition sides for a title, e.g. "South". */
+/** Returns the names of a partition's sides as written in a title, e.g. "South". */
 export const groupName = (words: Messages, ...ids: readonly string[]): string =>
   sidesName(words, words.groups, ids);
 /** Names partition sides within a sentence, e.g. "the south". */

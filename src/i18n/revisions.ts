@@ -21,7 +21,7 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,
-    // Mention the result of the replay only if the run has been replayed, which is when `replay` has the field `same`.
+    // `same` is present only once the run has been replayed.
     ...('same' in replay ? [words.replayed({ now: at('now'), was: at('was') })] : []),
     ...(differences.length === 0 ? [] : [words.since({ differences })]),
   ].join(' ');

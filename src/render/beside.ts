@@ -15,7 +15,7 @@ const shared = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-/** The centre of a label of size `plate` beside `thing`, within the viewport, on the side where they overlap least. */
+/** Places a label of size `plate` next to `thing`, on screen and with minimal overlap. Returns the label's centre. */
 export function beside(thing: Rect, plate: ViewportSize, viewport: ViewportSize): Point {
   const { width, height } = plate;
   const { x, y } = centreOf(thing);

@@ -18,7 +18,7 @@ const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
 /** Radius of the clickable circle around a client's marker, in drawing units. */
 const HIT_RADIUS = 1.3;
 
-/** The centre of a client's button, which covers both its marker (`pin`) and the spot that this points to (`foot`). */
+/** The centre of a client's button, which covers both its marker (`pin`) and its map location (`foot`). */
 function buttonCentreOf(foot: Point, pin: Point, unit: number): Point {
   const middle = (from: number, to: number): number =>
     (Math.min(from, to - HIT_RADIUS * unit) + Math.max(from, to + HIT_RADIUS * unit)) / 2;

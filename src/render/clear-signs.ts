@@ -59,7 +59,10 @@ export function buriedShare(
   return [...overlays, ...others].reduce((sum, one) => sum + sharedArea(rect, one), outside) / area;
 }
 
-/** Penalties for a label's candidate positions; the lowest total wins. A step down the preference list costs only 1. */
+/**
+ * Penalties for a label's candidate positions; the lowest total wins. For scale, taking the next preferred position
+ * costs 1.
+ */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */
 const ROUNDS = 4;

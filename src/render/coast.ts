@@ -17,7 +17,10 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
   return points;
 };
 
-/** Smooths an open polyline (Chaikin's algorithm). `smoothed` assumes a ring, so drop the closing segment's points. */
+/**
+ * Smooths an open polyline (Chaikin's algorithm). `smoothed` closes the line into a ring, so the two points on the
+ * closing segment are dropped.
+ */
 export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
   let points = [...line];
   for (let round = 0; round < rounds; round += 1) points = smoothed(points, 1).slice(0, -2);

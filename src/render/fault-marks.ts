@@ -70,7 +70,7 @@ export const stopMark = (
 
 /** Candidate positions for a label on a cable, best first, in thousandths of the cable's length. */
 const PLACES = [500, 420, 580, 340, 660, 260, 740] as const;
-/** Positions for a link's label, in thousandths of its length, for when a one-way fault's arrows take the middle. */
+/** Off-centre label positions, in thousandths of the cable's length. Used when fault arrows occupy the middle. */
 const ASIDE = [320, 680, 250, 750] as const;
 
 export const plateOn = (

@@ -19,11 +19,11 @@ export interface MapFit {
   readonly shift: Point;
 }
 
-/** The smallest scale factor to which the network may shrink so that value labels keep their default positions. */
+/** To make room for value labels, the drawn network may shrink to this fraction of its size, but no further. */
 const LEAST_FOR_SIGNS = 0.55;
 /** Factors by which to shrink the drawn network, tried in order until no overlaid control covers a marker. */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
-/** Positions to try for the network in the map's spare space, along one axis: 0 and 1 are the edges, 0.5 the centre. */
+/** Candidate alignments of the network diagram along one axis of the map: 0 is the start, 0.5 the centre, 1 the end. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
 const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
   (a, b) => Math.hypot(a.x - 0.5, a.y - 0.5) - Math.hypot(b.x - 0.5, b.y - 0.5),

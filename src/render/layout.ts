@@ -111,7 +111,7 @@ const PHONE_UNIT = 13.8;
 /** Minimum drawing unit in pixels when presenter view shows several maps, so that values are legible across a room. */
 const PART_UNIT = 17;
 
-/** True if the map is drawn at presenter view's larger size, or `part` if it shares that view with other maps. */
+/** True in presenter view, which draws the map larger; `part` if that view shows several maps. */
 export type PresenterScale = boolean | 'part';
 
 /** A label's font size in pixels, given its `usual` size in drawing units. Presenter view uses a larger one. */
@@ -131,7 +131,7 @@ export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind
 
 const PRESENTER_SCALE = 1.18;
 
-/** The viewport's size relative to 360 x 260 px, the smallest in which the phone layout's labels fit. */
+/** How many times larger the viewport is than 360 x 260 px, the minimum size for the phone layout's labels. */
 const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
 
 const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
@@ -262,7 +262,7 @@ function arrange(
   }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
 ) {
   const gap = kind === 'phone' ? 4 : 8;
-  // Presenter view enlarges labels on a wide map or one of several maps ('part'). A single small map has no room.
+  // Presenter view enlarges labels if the map is wide, or is one of several maps ('part').
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
   const spotted = texts.flatMap((text) => {
@@ -301,7 +301,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Find the labels whose centre is covered by another host's node, because assistive tools click a label there.
+  // Assistive tools click a label at its centre, so count the labels whose centre overlaps another host's node.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
@@ -319,7 +319,7 @@ function arrange(
   return { project, around, signs, hidden, buried };
 }
 
-/** Factors by which the map's labels are shrunk, tried in turn while they still cover something. */
+/** Scale factors to try, in order, when the map's labels overlap other things on the map. */
 const SMALLER = [0.92, 0.84, 0.76, 0.68];
 
 /** Lays out the map deterministically, using estimated rather than measured text widths. */

@@ -19,13 +19,13 @@ export interface SignModel {
   readonly tagRoom?: string;
   /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
   readonly copies?: readonly SignModel[];
-  /** Sample text that only sets the label's width. Used when `value` is a word such as "differ", not an amount. */
+  /** Placeholder text that sets the label's width when `value` is a word, such as "differ". */
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
-  /** A short caption that says what the replica's value is, or whose. If set, it is shown instead of the value's age. */
+  /** A short caption for the value, such as its owner's name. If set, it is shown instead of the age. */
   readonly note?: string;
-  /** The label's bottom lines, which show the replica's role and lag. Space is reserved for the longest one (`room`). */
+  /** The replica's role and lag, shown at the bottom of its label. */
   readonly status?: StatusLines & {
     /** A one-line version of the status, for a map with many labels. */
     readonly brief?: StatusLines;
@@ -109,8 +109,8 @@ export interface DotModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * For each follower that is behind, its replication lag as a gauge level from 0 to 1, keyed by map node. It is kept
-   * apart from the replica labels (`signs`), because a small map omits some labels.
+   * Each lagging follower's replication lag, from 0 to 1, by map node. Not part of the labels (`signs`), because small
+   * maps omit some labels.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];

@@ -252,7 +252,10 @@ interface Label {
   readonly isName?: boolean;
 }
 
-/** Paints a message's label and adds its bounds to `taken`. A mere protocol name (`isName`) is skipped on overlap. */
+/**
+ * Paints a message's label and adds its bounds to `taken`. Skips a message type name (`isName`) that would cover
+ * something.
+ */
 const paintLabel = (
   ctx: PaintContext,
   layout: MapLayout,

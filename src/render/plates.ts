@@ -54,8 +54,8 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
 });
 
 /**
- * One possible layout of the label for a partition's side. `copies` is where the replica count goes, and `states` picks
- * the full or brief status text. Null omits that part.
+ * One layout for the label of a partition side. `copies` positions the replica count, and `states` picks the full or
+ * brief status text. Either is null to omit that part.
  */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
@@ -63,8 +63,8 @@ interface ChipForm {
 }
 
 /**
- * The layouts to try for the label of a partition's side, best first. When space is short, the text on what the side
- * can do (`states`) is kept longer than its replica count (`copies`).
+ * The layouts to try for the label of a partition's side, best first. The status text has priority over the replica
+ * count.
  */
 const FORMS: readonly ChipForm[] = [
   { copies: 'below', states: 'full' },
@@ -128,7 +128,7 @@ interface FoundForm {
   readonly rect: Rect;
 }
 
-/** Splits the positions of hosts and their labels into this partition side's (`own`) and the rest (`foreign`). */
+/** Splits the host and label positions into those on this side of the partition (`own`) and the rest (`foreign`). */
 const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'own' | 'foreign'> => {
   const boards = layout.signs.map(({ host, rect }) => [host, centreOf(rect)] as const);
   const points = [...Object.entries(layout.nodes), ...boards];
@@ -143,7 +143,9 @@ const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
 /** On phones, the maximum distance in drawing units from a partition side to its label. */
 const CHIP_REACH = 4;
 
-/** A partition side's label is shifted away from the other sides by this fraction of its distance from their centre. */
+/**
+ * How far a partition side's label is pushed away from the other sides, as a fraction of the distance to their centre.
+ */
 const LEAN = 0.2;
 
 /** Places a partition side's label near that side, trying ever smaller layouts, or else anywhere it fits. */
@@ -177,8 +179,8 @@ const placeChip = (
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // The distance from a candidate label position to its side of the partition. It is rounded so that similar distances
-  // tie, and a tie goes to the label with the fuller text.
+  // Round the label's distance from its partition side, so that among similarly close positions the one with the most
+  // text wins.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -259,7 +261,7 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /** Places the partition sides' labels, trying both orders, since the first may take another's only spot. */
+  /** Places the labels of the partition's sides. Tries both orders, because one label may block another. */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -283,8 +285,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // Use the alternative layout, which places the quorum counter first, only if the labels of the partition's sides do
-  // not suffer: none may be dropped, lose its status text or be misplaced.
+  // Use `other`, which places the quorum counter first, only if it is no worse for the labels of the partition's sides.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||
@@ -295,7 +296,10 @@ export const placePlates = (
 /** Pixels between the pointer and the bubble above it that previews a cut. */
 const ABOVE = { mouse: 30, finger: 56 } as const;
 
-/** The top left corner of the tooltip that previews a cut: above the pointer, unless another spot hides less map. */
+/**
+ * Positions the tooltip that previews a cut, and returns its top left corner. It goes above the pointer, unless it
+ * would hide less of the map elsewhere.
+ */
 export const bubbleCorner = (
   layout: MapLayout,
   size: ViewportSize,

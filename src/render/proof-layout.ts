@@ -139,7 +139,7 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
   };
 }
 
-/** Maps times to evenly spaced columns. Infinity maps to the right edge. */
+/** Returns a function from time to x position. Events are evenly spaced, and Infinity maps to the right edge. */
 function columnsOf(
   { bars, since, band }: ProofShape,
   from: number,

@@ -22,7 +22,7 @@ const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
   room: { name: 1.42, value: 1.42, band: 1.85, flap: 1.85, nameAir: 1.75, least: 6.4 },
   wide: { name: 0.84, value: 1.4, band: 1.5, flap: 2.1, nameAir: 1.75, least: 6.4 },
   phone: { name: 0.86, value: 1.2, band: 1.4, flap: 1.76, nameAir: 1.45, least: 4.8 },
-  // Label dimensions for several maps in presenter view: text as large as on a single map, but minimal padding.
+  // For several maps side by side in presenter view: the same text size as `room`, with less padding.
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, nameAir: 1.45, least: 4.8 },
 };
 
@@ -87,7 +87,7 @@ const stemOf = (node: Point, rect: Rect, side: SignSpot['side'], unit: number): 
   if (side === 'west') return [node, { x: rect.x + rect.width, y: node.y }];
   if (side === 'east') return [node, { x: rect.x, y: node.y }];
   const y = side === 'north' ? rect.y + rect.height : rect.y;
-  // The line from the node meets the label directly above or below the node, or else near its closest corner.
+  // Keep the connecting line vertical if possible. Otherwise attach it near the label's closest corner.
   const x = Math.max(rect.x + 0.9 * unit, Math.min(rect.x + rect.width - 0.9 * unit, node.x));
   return [node, { x, y }];
 };

@@ -1,6 +1,9 @@
 /** Geometry of the space-time diagram: one row per replica or client, with idle time collapsed. */
 
-/** An interval of the time axis, in microseconds. `width` is its drawn length, less than `to - from` if collapsed. */
+/**
+ * An interval of the time axis. `width` is the space it takes up, in microseconds like `from` and `to`. A collapsed
+ * interval is narrower than its duration.
+ */
 export interface AxisStretch {
   readonly from: number;
   readonly to: number;
@@ -156,7 +159,7 @@ export interface MessagePath {
   readonly refused: boolean;
 }
 
-/** A message dropped in transit is drawn as ending between these fractions of its path. */
+/** The line of a message dropped in transit ends between 20% and 80% of the way to its receiver. */
 const [DEAD_FIRST, DEAD_LAST] = [0.2, 0.8];
 /** A message dropped at the receiver ends this many pixels short of the receiver's row. */
 export const BEFORE_LINE = 9;

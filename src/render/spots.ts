@@ -55,11 +55,11 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Penalty for a position on land, expressed as pixels of extra distance. */
   readonly onLand: number;
-  /** Biases labels towards the sea in the west: each pixel further east adds this many pixels to the distance. */
+  /** Penalty per pixel further east, in pixels of extra distance. It pushes labels towards the sea in the west. */
   readonly westward: number;
 }
 
-/** The lowest-penalty position for a label that avoids cables and obstacles, or null if there is none. */
+/** Finds the best position for a label, clear of cables and obstacles. Returns null if there is none. */
 export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest): Rect | null => {
   const { within = Infinity } = request;
   const { width, height } = request.size;
@@ -67,7 +67,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
   const obstacles = request.avoid.map((rect) => grown(rect, layout.gap));
   const open: { rect: Rect; cost: number }[] = [];
   const step = STEP * layout.unit;
-  // A side's label may be up to one grid step nearer to another side than to its own, so that it can sit midway.
+  // How much closer a label may be to another partition side than to its own. This lets it sit midway between them.
   const tolerance = step;
   for (let y = margin; y + height <= layout.height - margin; y += step) {
     for (let x = margin; x + width <= layout.width - margin; x += step) {
@@ -75,7 +75,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
       if (obstacles.some((obstacle) => overlaps(obstacle, rect))) continue;
       const centre = centreOf(rect);
       const far = reach(request.own, rect);
-      // Skip a position that is too far from its own partition side, or so near another that it seems to label it.
+      // Skip positions too far from the partition side being labelled, or clearly nearer to another side.
       if (far > within || reach(request.foreign, rect) < far - tolerance) continue;
       open.push({ rect, cost: distance(request.near, centre) + x * request.westward });
     }

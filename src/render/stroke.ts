@@ -10,7 +10,10 @@ export interface CableCutMark {
   readonly where: number;
 }
 
-/** Distance in pixels within which a drawn line's end snaps to a link (`SNAP`) or to the line's start (`CLOSING`). */
+/**
+ * Snap distances in pixels. The end of a drawn line snaps to a link within `SNAP`, and to the line's own start within
+ * `CLOSING`.
+ */
 export const SNAP = { mouse: 12, finger: 22 } as const;
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
@@ -60,7 +63,10 @@ const selfCrossingLoop = (line: readonly Point[]): Point[] | null => {
   return null;
 };
 
-/** Returns the loop formed by a line whose ends meet or that crosses itself, if it encloses a node. Otherwise null. */
+/**
+ * Returns the loop that the line draws around a node, or null. A line forms a loop if its ends meet or it crosses
+ * itself.
+ */
 const enclosingLoop = (
   line: readonly Point[],
   nodes: readonly Point[],

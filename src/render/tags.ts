@@ -6,10 +6,13 @@ import type { Rect } from './geometry.ts';
 import type { SignBox, ViewportSize } from './layout.ts';
 
 const AIR = 3;
-/** The number of a badge's candidate positions, listed first and preferred, that are beside the replica's label. */
+/** The first 12 candidate positions for a badge are right beside the replica's label, and are preferred. */
 const TOUCHING = 12;
 
-/** Finds the best spot for a badge beside a replica's value label (`sign`). `isFree` means it covers at most cables. */
+/**
+ * Finds the best spot for a badge beside a replica's value label (`sign`). `isFree` is true if the badge hides nothing
+ * there except cables.
+ */
 export function tagSpot(
   sign: Rect,
   { width, height }: ViewportSize,

@@ -24,7 +24,7 @@ const hundredths = (character: string): number => {
   return /\p{M}/u.test(character) ? 0 : DEVANAGARI_LETTER;
 };
 
-/** How many times wider the page's font is than the `LATIN_BOLD` widths (at least 1). Global, as there is one font. */
+/** Corrects the `LATIN_BOLD` width table for the page's actual font: a multiplier of at least 1. */
 let wider = 1;
 
 const tableWidth = (text: string, size: number): number => {
@@ -41,7 +41,10 @@ export const textWidth = (text: string, size: number, weight: 400 | 700 = 700): 
 const SAMPLES = ['Nariman Point', '2 of 5 replicas', '\u20b9500', 'answers alone'];
 const SAMPLE_SIZE = 100;
 
-/** Calibrates width estimates to the device's font and returns the ratio. `measured` gives widths in bold 100 px. */
+/**
+ * Calibrates text width estimates to the device's font and returns the scale factor. `measured` must return a text's
+ * width in that font, in bold at 100 px.
+ */
 export const fitTo = (measured: (text: string) => number): number => {
   wider = SAMPLES.reduce((most, text) => {
     const ratio = measured(text) / tableWidth(text, SAMPLE_SIZE);

@@ -1,4 +1,7 @@
-/** The map's zoom and pan: point `p` appears at `k * p + (x, y)`. Offsets are viewport fractions, to survive a resize. */
+/**
+ * The map's zoom and pan: point `p` appears at `k * p + (x, y)`. `x` and `y` are fractions of the viewport, so they
+ * stay valid after a resize.
+ */
 import type { Point } from './geometry.ts';
 
 export interface MapViewTransform {

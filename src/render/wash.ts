@@ -82,7 +82,7 @@ const samplesOf = (
   return layout.cables.flatMap(ofCable).filter(({ group }) => group >= 0);
 };
 
-/** For each grid point, a smoothed measure of its closeness to one partition side's cables (`samples`). */
+/** For each grid point, how close it is to one partition side. `samples` are points on that side's cables. */
 const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
   const xs = Float64Array.from(samples, ({ x }) => x);
   const ys = Float64Array.from(samples, ({ y }) => y);
@@ -105,8 +105,8 @@ const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
 };
 
 /**
- * Outlines, in pixels, of the map area that belongs to one side of a partition. `own` gives each grid cell's closeness
- * to that side; a cell belongs to it if that exceeds its closeness in all `others`.
+ * Returns the outlines, in pixels, of one partition side's area on the map: the grid cells that are closer to this side
+ * than to any other. `own` and `others` give each cell's closeness to the sides.
  */
 const territory = (grid: Grid, own: Float64Array, others: readonly Float64Array[]): Point[][] => {
   const field = Array.from(
@@ -122,7 +122,7 @@ const territory = (grid: Grid, own: Float64Array, others: readonly Float64Array[
   );
 };
 
-/** Returns the parts of a ring that do not run along the grid's outer edge. */
+/** Splits a polygon's outline (`ring`) into polylines, leaving out the parts along the grid's outer edge. */
 const borders = ({ cell, layout }: Grid, ring: readonly Point[]): Point[][] => {
   const stretches: Point[][] = [[]];
   for (const p of ring) {
@@ -165,7 +165,7 @@ const washLand = (
       pulls.filter((pull) => pull !== own),
     );
     areas.push({ land: land.id, pattern: group.pattern, area: rings });
-    // Skip the last side: its neighbours have already drawn all its borders.
+    // Skip the last side of the partition, because the other sides have already drawn its borders.
     if (i === present.length - 1) return;
     seams.push({ land: land.id, lines: rings.flatMap((ring) => borders(grid, ring)) });
   });

@@ -20,8 +20,8 @@ const ownPoints = ({ nodes, cables }: MapLayout, hosts: readonly string[]): Poin
 ];
 
 /**
- * Moves a label's rectangle from the map layout `from` to the layout `to`. It keeps its offset from the nearest of
- * `hosts`, or from the nearest point on a cable between them.
+ * Moves a label from one map layout to another. The label keeps its offset from the nearest anchor: one of `hosts`, or
+ * a point on a cable between two of them.
  */
 const carried = (rect: Rect, hosts: readonly string[], from: MapLayout, to: MapLayout): Rect => {
   const centre = centreOf(rect);
@@ -69,7 +69,7 @@ const closelySampled = (layout: MapLayout): MapLayout => ({
 
 type Settle = (rect: Rect, own: readonly Point[], foreign: readonly Point[]) => Rect | null;
 
-/** Returns a function that places one label per call on the zoomed map, moving it only if it does not fit where it is. */
+/** Returns a function that places labels on the zoomed map one by one. A label moves only if it does not fit. */
 const settler = (
   shown: MapLayout,
   leaders: readonly string[],
@@ -100,7 +100,10 @@ const settler = (
   };
 };
 
-/** Repositions the partition labels after a zoom or pan, avoiding `reserved` areas. Off-screen sides lose their label. */
+/**
+ * Repositions the partition labels after a zoom or pan, avoiding `reserved` areas. A partition side that is off screen
+ * gets no label.
+ */
 export const settledPlates = (
   layout: MapLayout,
   { chips, counter }: Plates,

@@ -13,7 +13,7 @@ export function decoded(bytes: Uint8Array): string {
 const withWindows = (text: string): string =>
   text.replace(/[\u0080-\u009f]/g, (letter) => WINDOWS.charAt(letter.charCodeAt(0) - 0x80));
 
-/** Decodes a file's bytes to text chunk by chunk, like `decoded`. Detects the encoding from the first chunk. */
+/** Decodes a file's bytes to text, one chunk at a time. The encoding is detected from the first chunk. */
 export class StreamingDecoder {
   private decoder: InstanceType<typeof TextDecoder> | null = null;
   private isWindows = false;

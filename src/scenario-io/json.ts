@@ -91,7 +91,8 @@ function offsetOf(root: Node, path: string): number {
     const names = (node.children ?? []).map(({ type, children }, index) =>
       String(type === 'property' ? children?.[0]?.value : index),
     );
-    // Keys in a case study's `text` contain dots, so try the rest of the path as one key.
+    // A field name may itself contain dots (as in a case study's `text`), so first try the rest of the path as one
+    // name.
     const rest = steps.slice(at).join('.');
     const step = names.includes(rest) ? rest : first;
     // The path uses canonical field names, which the text may spell differently.

@@ -63,7 +63,7 @@ export function roundTripIn(
 const isTime = (cell: string): boolean => TIME.test(plain(cell));
 const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
 
-/** Strips a table cell of Markdown emphasis marks, and of any unit that follows a name. */
+/** Cleans a table cell: normalises spaces, and removes Markdown emphasis and a trailing "(ms)". */
 const tidied = (cell: string): string =>
   cell
     .normalize('NFC')
@@ -102,10 +102,7 @@ function linedUp(text: string): Row[] {
     return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
   });
   let head: (typeof rows)[number] | undefined;
-  /**
-   * Two maps from a character offset to a column index: one keyed by where each header cell starts, the other by where
-   * it ends. They locate left-aligned and right-aligned values.
-   */
+  /** Header columns indexed by start offset and by end offset, to match left- and right-aligned values. */
   let edges: Map<number, number>[] = [];
   for (const row of rows) {
     const [name, ...values] = row.spans;
@@ -146,7 +143,7 @@ function rowsOf(text: string): Row[] {
 
 const keyOf = (from: string, to: string): string => `${foldedName(from)}\n${foldedName(to)}`;
 
-/** Yields each row of round trips with the header above it, since the text may hold several tables. */
+/** Yields each row of round-trip times together with its table's header. The text may hold several tables. */
 function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   let head: readonly string[] = [];
   let columns = new Set<string>();
@@ -180,8 +177,8 @@ const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * In a triangular table, a header row may begin with a site instead of an empty corner cell. Inserts the empty cell
- * into such rows. Returns the first cells that were taken as table labels rather than sites.
+ * Inserts the empty corner cell where a triangular table's header row omits it. Returns the text of the corner cells
+ * that hold a label rather than a site name.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];
@@ -233,7 +230,7 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
     ofRows.add(from);
     for (const [column, text] of cells.entries()) {
       const to = head[column] ?? '';
-      // Skip the row's name (column `at`), empty cells, and earlier cells under no site's heading, like a row number.
+      // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
       if (column === at || text === '' || (column < at && !labels.has(foldedName(to)))) continue;
       if (to === '' && isTime(text)) return failed('long-row', { line, from, text });
       if (to === '' || !isSite(to)) continue;

@@ -1,4 +1,4 @@
-/** The one parser of scenario, case study and saved-run files, for the page and the CLI. Every problem has a `line`. */
+/** Parses scenario, case study and saved-run files for both the app and the CLI. Every error has a line number. */
 import {
   ENGINE_REVISION,
   LIMITS,
@@ -127,7 +127,10 @@ function parseLeniently(written: ParsedJson) {
   return { json, run: parse(json) };
 }
 
-/** True if all the run's references resolve. An inline scenario without settings was already checked when parsed. */
+/**
+ * True if all the run's references resolve. Skips the check for an inline scenario with no settings, because parsing
+ * has already checked it.
+ */
 const isResolvable = (run: Run): boolean =>
   (typeof run.scenario !== 'string' && run.settings.length === 0) || resolveScenario(run).ok;
 

@@ -1,4 +1,7 @@
-/** Builds jsonc-parser's tree for strict JSON several times faster than the library, as JSON.parse does validation. */
+/**
+ * A parser for strict JSON that builds jsonc-parser's syntax tree several times faster, by leaving validation to
+ * JSON.parse.
+ */
 import type { Node, NodeType } from 'jsonc-parser';
 
 /** Pattern for a quoted string, which may be unterminated. */

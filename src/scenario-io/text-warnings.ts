@@ -24,8 +24,8 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // Collect the multi-step payment definitions (`flow`) of the scenario and of every built-in data type. A strategy may
-  // switch to a built-in one, so its text keys are valid too.
+  // Include the multi-step payments (`flow`) of all built-in data types, since a strategy may switch the scenario to
+  // any of them.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);

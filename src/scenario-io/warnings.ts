@@ -52,7 +52,7 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** A too-small time may have been meant in ms rather than µs. Suggests `given * 1000` if that reaches `least`. */
+/** Suggests `given * 1000` if that is at least `least`, since the user may have meant ms rather than µs. */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
@@ -116,7 +116,10 @@ type Latencies = readonly (readonly [name: string, latency: LatencySpec | undefi
 const classesIn = (classes: ClassLatencies = {}): Latencies =>
   Object.entries(classes).map(([name, latency]) => [`classes.${name}`, latency]);
 
-/** The path and value of each field that sets a latency distribution's minimum, or its mean if it has no minimum. */
+/**
+ * The fields that set a latency distribution's minimum, as [path, value] pairs. If no minimum is set, the mean is used
+ * instead.
+ */
 function leastFields(latency: LatencySpec, path: string): readonly (readonly [string, Micros])[] {
   switch (latency.kind) {
     case 'constant':
@@ -176,7 +179,7 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
 /** Times below this many microseconds are probably unit errors. */
 const SOON = 1000;
 
-/** `given` is implausibly small in µs. Suggests reading it as seconds, or else ms, if that fits within `duration`. */
+/** Guesses the intended unit of an implausibly small time: seconds, or else ms. The result must fit in `duration`. */
 function inRun(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
   const meant = [1_000_000, 1000].map((unit) => given * unit).find((at) => at <= duration);
   return { given, ...(meant !== undefined && { perhaps: meant }) };
@@ -196,8 +199,8 @@ function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
 }
 
 /**
- * Warns if a partition heals before the first request is sent, so that it affects nothing. The warning is given only if
- * the heal time would fit the run as milliseconds, which suggests a wrong unit.
+ * Warns of a likely unit mistake: a partition heals before the first request is sent, and its heal time would still be
+ * within the run if it were meant as milliseconds.
  */
 function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
   const asked = [

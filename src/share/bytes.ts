@@ -4,7 +4,10 @@ import { Inflate, deflateSync, strFromU8, strToU8 } from 'fflate';
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
 
-/** Compressed bytes to inflate between checks of the output size. It is small, as data can expand about 1,000 times. */
+/**
+ * The output size is checked after every `STEP` compressed bytes. The step is small because inflating can expand data
+ * about 1,000 times.
+ */
 const STEP = 1024;
 
 export function toBase64Url(bytes: Uint8Array): string {

@@ -79,7 +79,7 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
   return BUILT_IN.findIndex(({ name }) => name === scenario);
 }
 
-/** Decodes a packed run, with the interventions in `prefix` first. Pass `validated` if its scenario is already parsed. */
+/** Decodes a run and prepends `prefix` to its interventions. `validated` is the run's scenario, if already parsed. */
 export function readRun(
   packed: PackedRun,
   onMigrated: () => void,

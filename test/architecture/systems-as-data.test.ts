@@ -5,7 +5,7 @@ import { SOURCE_FILES } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
 
-/** Exemptions from the ban on case study names in source files, as "<file> <string>". They match only by chance. */
+/** Strings that equal a case study's name by coincidence, so the test allows them. Format: "<file> <string>". */
 const HOMONYMS = new Set(['ui/panels/consistency/model-choice.tsx merging']);
 
 interface Node {
@@ -33,7 +33,7 @@ function offencesIn(file: string, code: string): string[] {
     const node = value as Node;
     const { left, right, callee } = node as Record<string, Node>;
     const text = textOf(node);
-    // A case study's name is allowed in `{ system: 'upi' }`, which only links to it, as the glossary does.
+    // Allow `{ system: 'upi' }`: it is only a link to a case study, as in the glossary.
     const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
     const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
     if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);

@@ -192,6 +192,6 @@ test('the prepare script builds nothing when the repository installs its own dep
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>
     shell('node src/cli/prepare.mjs', clone, { npm_command, npm_config_local_prefix });
   expect(await prepare('ci', clone)).toEqual({ code: 0, stdout: '', stderr: '' });
-  // Inside another project, `prepare` must build the package. Vite is missing here, so this error shows it tried.
+  // When installed into another project, `prepare` must build. The error about the missing Vite proves that it tried.
   expect((await prepare('ci', scratch)).stderr).toContain("'vite'");
 });

@@ -17,7 +17,7 @@ const INHERITED =
 function start(line: string, cwd: string, more: Environment) {
   const own = Object.entries(process.env).filter(([name]) => !INHERITED.test(name));
   const quiet = { npm_config_audit: 'false', npm_config_update_notifier: 'false' };
-  // `npx` must never fetch a package of this name from the registry.
+  // `npm_config_yes: 'false'` stops `npx` from installing a missing package from the registry.
   const env = { ...Object.fromEntries(own), ...quiet, npm_config_yes: 'false', ...more };
   // Use a separate process group, so that a server can be killed along with the npm that started it.
   const child = spawn(line, { cwd, env, shell: true, detached: true, stdio: 'pipe' });

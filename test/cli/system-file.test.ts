@@ -200,7 +200,7 @@ test('when a built-in case study is printed to a file, that file yields the same
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('when a metric is added to a case study file, it is measured, and a wrong expected range for it fails the check @prove', async () => {
+test('a custom metric in a case study file is measured, and the check fails if it is outside its expected range @prove', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);

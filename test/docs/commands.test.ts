@@ -1,6 +1,6 @@
 /**
- * Runs the commands in the manual's shell blocks: CLI commands by default, and with PROVE=1 also builds and servers, in
- * a fresh copy of the sources.
+ * Runs the shell commands shown in the manual. By default, only CLI commands run. With PROVE=1, build and server
+ * commands run too, in a fresh copy of the sources.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { symlinkSync, writeFileSync } from 'node:fs';
@@ -35,15 +35,14 @@ const kindOf = (command: string): Kind | undefined =>
 const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['quick'];
 
 function shortened(command: string, code: number): string {
-  // Do not shorten a command that is expected to fail: it may need all its runs to find the violation.
+  // With PROVE=1, run a command in full if it is expected to fail: it may need all its runs to find the violation.
   if (PROVE && code !== 0) return command;
   // Cut each command to a single run, except `systems`, which checks mean values and so needs several.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;
   if (/--table/.test(fewer) && !/--runs/.test(fewer)) return `${fewer} --runs 2`;
-  // Only `simulate` commands are cut to 2 s. Those that list scenarios, write a history, or redirect or pipe their
-  // output are left as they are, because a later command may read that output.
+  // Limit `simulate` commands to 2 s, except `--list` and those whose output a later command may read.
   if (!/ simulate -- /.test(fewer) || /--(list|history)|[>|]/.test(fewer)) return fewer;
   return `${fewer.replace(/ --until \S+/, '')} --until 2s`;
 }

@@ -72,7 +72,7 @@ test('the main page and every panel pass axe, and panels trap and restore focus 
       await open(page);
       const dialog = page.getByRole('dialog');
       await expect(dialog).toBeVisible();
-      // Scroll to the top, since axe reports targets under the sticky header as covered, and fonts affect which.
+      // Scroll to the top, or axe would flag whichever controls happen to be under the sticky header.
       await dialog.evaluate((element) => element.scrollTo(0, 0));
       for (const finding of await axeViolations(page)) found.push(`${name}: ${finding}`);
       // Tab repeatedly. Focus may reach the site header, but nothing behind the panel.

@@ -171,7 +171,7 @@ test('in presenter view, the comparison has no small text and nothing overflows 
   expect(await faults()).toEqual([]);
 });
 
-test('presenter view shows the fastest mode and the site names in large type @prove', async ({
+test('presenter view uses large type for the site names and for the headline that names the fastest mode @prove', async ({
   page,
 }) => {
   const visit = await compared(page);

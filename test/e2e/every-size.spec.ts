@@ -28,7 +28,7 @@ const SIZES: readonly Size[] = [
   { name: '320 px', width: 320, height: 640 },
   { name: 'cheap phone', width: 360, height: 640 },
   { name: 'phone', width: 390, height: 844 },
-  // This size is also that of a projector at 200% zoom.
+  // 640x360 also matches a 1280x720 projector at 200% zoom.
   { name: 'phone on its side', width: 640, height: 360 },
   { name: '150 %', width: 853, height: 480 },
   { name: '130 %', width: 985, height: 554 },

@@ -104,7 +104,7 @@ async function crisis(visit: Visit): Promise<void> {
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
-test('skipping the guided intro shows only the main free-play controls @touch @prove', async ({
+test('after the guided intro is skipped, the page shows only the main free-play controls @touch @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

@@ -5,8 +5,8 @@ import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 /**
- * `ground` and `within` are CSS selectors. In each of `places`, finds the texts matching `within` that extend past the
- * right edge of the `ground` element, and lists each with its overflow in px.
+ * Lists the texts in `places` that overflow their background's right edge, with the overflow in px. `within` is the CSS
+ * selector of the texts, and `ground` that of the background.
  */
 const crossing = (places: Locator, ground: string, within: string): Promise<string[]> =>
   places.evaluateAll(

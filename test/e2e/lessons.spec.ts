@@ -72,7 +72,7 @@ test('the first lesson can be completed by keyboard alone @prove', async ({ page
   await expect(text(page, /CP stays linearizable by refusing/)).toBeVisible();
 });
 
-test('the lesson on pending payments can be completed using only ARIA roles and names to find the controls @prove @touch', async ({
+test('the lesson on pending payments can be completed by finding every control by its ARIA role and name @prove @touch', async ({
   page,
 }) => {
   const found: string[] = [];

@@ -109,8 +109,7 @@ test.describe('on a 360x640 touch screen', () => {
     expect(await boxOf(map)).toEqual(atRest);
     await page.keyboard.press('m');
     await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
-    // Each side of the partition has a label on the map. The map is too short for both to include a status text, so
-    // only the southern label has one; the northern label is still visible.
+    // Both sides of the partition are labelled, but on this short map only the southern label has room for a status.
     await expect(on.chip(visit, 'south')).toContainText(words.map.statementsBrief['answers-alone']);
     await expect(on.chip(visit, 'north')).toBeVisible();
     expect(await boxOf(map)).toEqual(atRest);

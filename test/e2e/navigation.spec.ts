@@ -66,7 +66,7 @@ for (const [language, width, height] of [
   };
 
   for (const [place, reach] of Object.entries(places)) {
-    test(`the India map, case studies and lessons are one click away from ${place}, ${language} at ${width} px @prove`, async ({
+    test(`from ${place}, one click reaches the India map, case studies or lessons (${language}, ${width} px) @prove`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });

@@ -156,7 +156,7 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // The intro reaches the cut in under 13 captions. Stopping at every network message would take twice as many.
+  // The intro must skip most network messages: a caption for each one would double this count.
   expect(all.length).toBeLessThan(13);
 });
 

@@ -80,7 +80,7 @@ test('after a cut that causes no partition, the page names the link that still j
   await expectCut(visit, two);
 });
 
-test('a link-cutting drag is cancelled by Escape, or by dragging back along it @prove', async ({
+test('a drag that would cut links is cancelled by pressing Escape or by retracing the line @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

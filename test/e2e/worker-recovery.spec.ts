@@ -7,7 +7,7 @@ import { expect, test } from './steps/test.ts';
 
 const KILLS = process.env['PROVE'] ? 20 : 3;
 
-/** A `Worker` with `shownMs`: the `performance.now()` at which it last sent a complete frame of the displayed run. */
+/** A tracked worker. `shownMs` is the `performance.now()` of its latest complete frame. */
 type Watched = Worker & { shownMs?: number };
 
 /** Wraps `Worker` to record every instance, so that a test can terminate one without notifying the page. */

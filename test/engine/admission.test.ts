@@ -117,7 +117,7 @@ describe('client retries', () => {
   });
 
   test.each(['same', 'new'] as const)(
-    'while waiting to retry under the %s id, a client starts no other request',
+    'a client starts no other request while it waits to retry (request id: %s)',
     (id) => {
       const run = ran(retrying(id), 2500, [crash(1000), pays(2000, 'north', 1)]);
       expect(run.congestion.retrying).toEqual([0]);
@@ -125,7 +125,7 @@ describe('client retries', () => {
     },
   );
 
-  test('under overload, when retries reuse the request id, each acknowledged payment is debited once and no rejected one is', () => {
+  test('under overload, retries that reuse the request id debit each successful payment exactly once', () => {
     const retry = { backoff: [100, 400, 800, 1600, 3200].map(ms), id: 'same' as const };
     const run = ran(crowded(90, 500, 2499, { serviceMicros: ms(10), retry }), 15_000);
     expect(run.read({ measure: 'requests', retried: true })).toBeGreaterThan(30);

@@ -21,7 +21,7 @@ const configOf = (run: Partial<Run>): object =>
 const shipped = (run: Partial<Run>): object =>
   configOf({ ...run, settings: [...(run.settings ?? []), AS_SHIPPED] });
 
-/** Returns the settings that `asShipped` applies to a scenario, in the form that `--set` takes. */
+/** Lists the real systems' defaults that the `asShipped` option applies, each as a setting path and value. */
 function writtenOut(scenario: string, mode: Mode): (Run['settings'][number] & { by: string })[] {
   const whole = scenarioOf({ scenario, mode, settings: [AS_SHIPPED] });
   return ownNumbers(whole).map(({ original, path }) => {
@@ -72,7 +72,8 @@ describe.each(MODES)(
         expect(
           configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] }),
         ).toEqual(configOf({ scenario, mode }));
-        // Only `cassandra-india` under AP overrides the real systems' defaults, in its read and write levels.
+        // Only one scenario overrides the real systems' defaults: in AP mode, `cassandra-india` sets its own read and
+        // write levels.
         const own = scenario === 'cassandra-india' && mode === 'ap' ? ['read', 'write'] : [];
         expect(asShippedExceptions(runOf({ scenario, mode })).map(({ path }) => path)).toEqual(
           own.map((level) => `services.main.${level}`),

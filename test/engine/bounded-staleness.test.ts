@@ -42,7 +42,7 @@ const CUT: Intervention[] = [
 test('a read’s reported staleness is near zero while connected, and grows during a partition', () => {
   const reads = played(scenarioWith({ age: true }, CUT)).filter(({ op }) => op.f === 'read');
   const ages = reads.map((read) => (read.invokedAt - asOf(read)!) / SECOND);
-  // While connected, the reported age (in s) is at most a heartbeat interval plus its round trip.
+  // While connected, the staleness (in s) is at most one heartbeat interval plus one round trip.
   for (const i of [0, 1, 4]) expect(ages[i]).toBeLessThan(0.15);
   expect(ages[2]).toBeCloseTo(3, 0);
   expect(ages[3]).toBeCloseTo(6, 0);
@@ -69,7 +69,7 @@ test('clock skew does not change the reported age of a read', () => {
   expect(agesOf([...skewed, ...CUT])).toEqual(agesOf(CUT));
 });
 
-test('when a read misses a write because its coordinator crashed before saving it, the reported staleness covers that write', () => {
+test('the reported staleness accounts for a write whose coordinator crashed before saving it', () => {
   // The write reaches replica `b` but never `c`. Its coordinator `a` crashes before its own disk write completes.
   const timeline: Intervention[] = [
     { kind: 'block', at: SECOND, pairs: [['a', 'c']] },

@@ -8,7 +8,7 @@ import { operationId } from '../../src/engine/model.ts';
 import { asciiHistory } from '../property/ascii-histories.ts';
 import { litmus } from '../property/litmus.ts';
 
-test('the checker keeps evidence only for recently superseded versions', () => {
+test('the checker keeps proof that a version was overwritten only for the most recently overwritten versions', () => {
   const retired = new RetiredVersions();
   // Clients 0 and 1 stop after 100 operations; client 2 continues.
   const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
@@ -39,7 +39,7 @@ test('the checker’s memory use stays small over a long history, and it still p
   expect(violation.operations.filter((id) => !ids.has(id))).toEqual([]);
 });
 
-test('after a mode switch, a version written before the switch may be read only until a newer one is observed', () => {
+test('after a mode switch, reading a pre-switch version is a violation once a newer version has been observed', () => {
   const firstBad = (drawing: string): number => {
     const checker = new RegisterChecker(new PreSwitchVersions());
     const { records } = imported(asciiHistory('update-register', 0, drawing))!;

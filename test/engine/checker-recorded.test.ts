@@ -279,7 +279,7 @@ const verdictOf = (events: readonly HistoryEvent[]): boolean => {
 };
 
 test.each(Object.entries(MUTANTS))(
-  'if a faulty checker %s, it gives a wrong verdict on at least one history whose correct verdict is known',
+  'the histories with known verdicts expose a faulty checker that %s',
   (_, mangle) => {
     const known = [...KNOWN_BAD.map(([, , rows]) => rows), ...KNOWN_GOOD.map(([, rows]) => rows)];
     const caught = known

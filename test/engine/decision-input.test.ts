@@ -133,7 +133,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ]);
   });
 
-  test('the top-left cell is read as a heading, not a site, if that puts plausible within-site latencies on the diagonal', () => {
+  test('the top-left cell is treated as a heading if the diagonal then holds plausible within-site latencies', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });

@@ -214,7 +214,7 @@ test('a witness site without clients counts toward the quorum, and has no availa
 });
 
 test.each([10_000, 5_000_000])(
-  'comparing consistency levels for sixteen arbitrarily named sites generates valid runs when the deadline is %i µs',
+  'the consistency level comparison builds valid runs for sixteen oddly named sites and a deadline of %i µs',
   (deadline) => {
     const names = [
       'Mumbai',

@@ -42,7 +42,7 @@ const linkOf = (run: Run): string => valueOf(encodeLink({ run, playhead: 0 }));
 const writes = (at: number, city: string, amount: number): TimelineEntry =>
   update(ms(at), `main-${city}`, 'state', { kind: 'set', amount });
 
-describe('a scripted event in a scenario’s timeline that has an id', () => {
+describe('giving an id to a scripted event in a scenario’s timeline', () => {
   const toCp = { kind: 'switch', at: ms(2000), service: 'main', mode: 'cp' } as const;
   const having = (...entries: TimelineEntry[]): Scenario => ({
     ...board,
@@ -71,7 +71,7 @@ describe('a scripted event in a scenario’s timeline that has an id', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('if a strategy disables the event and the run enables it again, the strategy’s invariant is no longer guaranteed', () => {
+  test('re-enabling an event that a strategy disables voids the strategy’s guarantee', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -147,7 +147,7 @@ describe('a setting whose value is a list', () => {
   });
 });
 
-describe('the merge rule `join: greatest`', () => {
+describe('resolving concurrent writes with `join: greatest`', () => {
   const GREATEST = { [`${KEYS}.join`]: 'greatest' };
   const apart: Scenario = {
     ...board,

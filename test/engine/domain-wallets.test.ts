@@ -101,7 +101,7 @@ describe('wallet invariants in a simulated run', () => {
     expect(negative!.verdict).toBe('ok');
   });
 
-  test('under AP, payments that together fit the balance cause double booking (they update one version) but no overspending', () => {
+  test('under AP, two small payments from the same version count as double booking but not as overselling', () => {
     const { doubleBooking, overselling } = domainOfRun(paid('ap', 100, 200));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['violated', 'ok']);
   });

@@ -18,7 +18,7 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/** A scenario whose strategies (named sets of settings) use an id in every place where a setting can hold one. */
+/** A scenario whose strategies (named sets of settings) refer to ids, such as host ids, in every possible way. */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('if a key is renamed and loses its prefix, it keeps the strategy settings that applied to that prefix', () => {
+test('a key keeps its strategy settings when it is renamed and no longer matches their key prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {

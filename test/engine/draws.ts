@@ -4,8 +4,7 @@ import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { simulated } from './runs.ts';
 
 /**
- * Simulates a run and returns its random draws, keyed by purpose and key, and its client requests. Asserts that a
- * repeated draw with the same purpose and key gives the same value.
+ * Simulates a run and returns its random draws and client requests. Asserts that repeating a draw gives the same value.
  */
 export function drawsAndRequests(run: Run, until: number) {
   const drawn = new Map<string, number>();

@@ -52,7 +52,7 @@ test('when blocking messages between two hosts makes a read stale, the reported 
   expect(died.every(({ from, to }) => from === NARIMAN && to === ANDHERI)).toBe(true);
 });
 
-test('when message blocks isolate a host, a stale read there is attributed to the blocks, even if no write was sent to it', () => {
+test('a stale read on a host isolated by blocked messages is attributed to the blocking, even if no write was sent there', () => {
   const simulation = play(3500, [
     pairs('block', 1000, ...allOf('andheri')),
     pay(2500, 'asha'),
@@ -125,8 +125,8 @@ test('a request to a paused replica counts toward neither total nor sticky avail
     { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
   ]);
   const one = { answered: 1, closed: 1 };
-  // The replica answered after it resumed, so the request counts toward total availability. Sticky availability still
-  // omits it, because the replica was paused when it was sent.
+  // If the replica resumes in time to answer, the request does count toward total availability. Sticky availability
+  // still omits requests sent during a pause.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 

@@ -85,7 +85,8 @@ describe('the invariant that payments neither create nor destroy money', () => {
   ])(
     'an overdraft is reported only if a saga cancels a credit that was already spent (payee pays Rs %i)',
     (amount, spentCredits) => {
-      // The credit's reply is lost, so the saga cancels it, but the payee spends the money first.
+      // The saga cancels the credit because its reply was lost. The payee spends the money before the cancellation
+      // arrives.
       const acts: Intervention[] = [
         ...lostAnswer,
         { kind: 'cut', at: ms(5000), fibres: ['bank-delhi-line'] },

@@ -47,7 +47,7 @@ test('when the network loses a saga’s call, the call eventually takes effect o
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a compensated saga call matches the `notApplied` filter; a call to a crashed service matches neither it nor `applied`', () => {
+test('a compensated saga call counts as `notApplied`, and a call to a crashed service as neither `applied` nor `notApplied`', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);

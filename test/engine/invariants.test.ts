@@ -20,7 +20,7 @@ test('Raft violates no invariant during a partition or after its repair @prove',
   expect(brokenBy('cp', HEALED, true)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
 });
 
-test('in a partition, Dynamo allows double spending; diverged replicas are a violation only once they should have converged @prove', () => {
+test('a partitioned Dynamo allows double spending, but its divergence is no violation until convergence is due @prove', () => {
   const cut = brokenBy('ap', CUT_OFF, false);
   expect(cut.spentTwice).toBeGreaterThan(0);
   expect(cut.linearizable).toBeGreaterThan(cut.spentTwice);

@@ -4,7 +4,7 @@ import type { ReplicaScript } from '../property/kernel-harness.ts';
 
 const DISK = { kind: 'constant', micros: 500 } as const;
 
-test('a background write does not delay sends, and the replica is notified after the sync', () => {
+test('a background disk write does not delay outgoing messages, and the replica is notified once the write is synced', () => {
   const heard: unknown[] = [];
   const write =
     (name: string): ReplicaScript =>
@@ -30,7 +30,7 @@ test('a background write does not delay sends, and the replica is notified after
   expect(heard).toEqual([false, false, false, 'a', 'c']);
 });
 
-test('with an instant disk, a background write is durable at once and raises no notification', () => {
+test('with a zero-latency disk, a background write is durable at once and raises no `synced` event', () => {
   const heard: unknown[] = [];
   const act: ReplicaScript = (state, input, out) => {
     if (input.kind === 'synced') heard.push(input.record);

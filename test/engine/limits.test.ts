@@ -19,7 +19,7 @@ const act = (name: string, fields: Record<string, string | number>): Change => (
   fields,
 });
 
-test('a payment above the spending limit that applies during partitions fails and lowers availability', () => {
+test('during a partition, a payment over the spending limit fails and lowers availability', () => {
   const { answers, report } = reported(merged({ kind: 'ledger', limit: 250 }), [
     isolation('block', 500, 'north'),
     pays(1000, 'north', 200),
@@ -33,7 +33,7 @@ test('a payment above the spending limit that applies during partitions fails an
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
-test('a payment larger than the spending limit meant for partitions fails even when there is no partition', () => {
+test('the spending limit for partitions applies even when there is no partition', () => {
   const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
   const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
   expect(answers).toEqual(['failed partition-limit', 'ok']);
@@ -55,7 +55,7 @@ test.each(['wallet', 'ledger'] as const)(
 describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares' }])(
   'a total split into per-replica spending shares, with the data type $kind',
   (keys) => {
-    test('a payment larger than the replica’s share fails, and one larger than the total is declined', () => {
+    test('a payment above the replica’s share fails with `share-limit`, and one above the total is declined as `insufficient`', () => {
       const { answers } = reported(merged(keys), [pays(100, 'east', 301), pays(200, 'east', 901)]);
       expect(answers).toEqual(['failed share-limit', 'declined insufficient']);
     });

@@ -31,7 +31,7 @@ function cutOff(service: Partial<ServiceSettings>, timeline: readonly Interventi
   return { formal, south: of('asha'), north: of('ravi'), simulation };
 }
 
-describe('majority availability under Raft counts only voters', () => {
+describe('under Raft, only voters count towards the majority in the majority-availability metric', () => {
   test('the side with two of three voters is available, though it has only two of five replicas', () => {
     const { formal, south, north } = cutOff({ raft: { members: [...SOUTH, 'vashi'] } });
     expect([south, north]).toEqual([1, 0]);
@@ -51,7 +51,7 @@ describe('majority availability under Raft counts only voters', () => {
   );
 
   test('during joint consensus, a side does not count as a majority if it has a majority in only one of the two configurations', () => {
-    // The membership change comes after the partition, so the northern leader starts it but cannot complete it.
+    // The membership change begins during the partition, so the leader in the north cannot complete it.
     const hosts = [...SOUTH, 'bkc'];
     const named: Intervention = { kind: 'members', at: ms(3000), service: 'main', hosts };
     const { formal, south, north, simulation } = cutOff({}, [named]);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-/** How a violation's cause names a test's first replication message: id 1, sent from replica 0 to replica 1. */
+/** The first replication message of a test, as it appears in a violation's cause. */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
 
 function onlyViolation(harness: MeasureHarness): FoundViolation {
@@ -56,7 +56,7 @@ test('a stale read is attributed to lag when the replication message was still i
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'lag', lag: 24_999, missed: paid });
 });
 
-test('when a partition drops a late message after the stale read, the read is still attributed to lag', () => {
+test('a stale read is attributed to lag if the update was still in flight, even if a partition later drops the update', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   const copy = harness.send(paid, 0, 1, 30_000);
@@ -129,7 +129,7 @@ test('attributes a stale read to a lost hint only if the hint was for the servin
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('when several replicas answered a stale read, the cause is taken from the one that the write would have reached first', () => {
+test('a stale read from several replicas is explained by the replica that the missed write would have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

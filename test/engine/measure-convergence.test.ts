@@ -26,7 +26,7 @@ test('a replica counts as converged if it holds a newer write instead of the ver
   const newer = harness.pay(1);
   expect(harness.measures().convergedAt).toBeNull();
   harness.deliver(harness.send(newer, 1, 2));
-  // Each replica needs the newest version as of the heal, or a later one. Replica 0 has it; the others have `newer`.
+  // Replica 0 holds the first payment, and replicas 1 and 2 hold `newer`. That counts as converged.
   expect(harness.measures().convergedAt).toBe(harness.now);
 });
 

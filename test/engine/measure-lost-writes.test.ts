@@ -59,7 +59,7 @@ test('a write held only by a crashed replica is lost once that replica restarts 
   expect(harness.measures().lostWrites).toMatchObject([{ version: paid, cause: 'crash' }]);
 });
 
-test('a write that survives a crash on disk is not lost', () => {
+test('a write that reached the disk before a crash is not lost', () => {
   const harness = new MeasureHarness();
   harness.pay(0);
   const disk = { versions: new Map(harness.store(0).versions), hints: [] };

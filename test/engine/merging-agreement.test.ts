@@ -21,7 +21,7 @@ test.each(['ledger', 'counter'] as const)(
       isolation('block', 1150, 'north'),
       { kind: 'restart', at: ms(1200), host: 'north' },
       pays(2000, 'north', 7),
-      // Reconnect one pair at a time, so that `north` and `east` reach one version vector by different merge orders.
+      // Reconnect one pair at a time, so that `north` and `east` merge the same updates in different orders.
       isolation('unblock', 3000, 'north', ['west']),
       isolation('unblock', 6500, 'east', ['north']),
       isolation('unblock', 9000, 'east', ['west']),

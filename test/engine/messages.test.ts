@@ -193,7 +193,7 @@ describe('an intervention that drops one message, when replayed in the other con
     return simulated(run, PAID_AT + 3 * SECOND);
   }
 
-  test('a reply drop recorded under AP also drops the corresponding, later reply when replayed under CP', () => {
+  test('an intervention that drops a reply under AP also drops it under CP, where the reply is sent later', () => {
     const cautious = again('ap', 'reply');
     expect(firstOperation(cautious)).toMatchObject(TIMED_OUT);
     expect(new Set(balances(cautious))).toEqual(new Set([500]));

@@ -58,7 +58,7 @@ test('under random switches and faults, every acknowledged payment is carried ov
   });
 }, 900_000);
 
-test('when a service switches away from Raft, a write is not reported as lost if two unapplied log entries derive from it', () => {
+test('switching away from Raft does not report a write as lost when two unapplied log entries build on that write', () => {
   const interventions: Intervention[] = [
     // These extra payments are never sent; they only use up operation ids. Random delays are derived from those ids,
     // and the resulting delays reproduce the bug.
@@ -113,7 +113,7 @@ test('after a switch to CP, a payment on the minority side is reported as lost o
   ]);
 });
 
-test('if a write after a switch from CP to AP conflicts with a commit that its side never saw, the partition is blamed', () => {
+test('after a switch from CP to AP, a conflict with a commit from across the partition is blamed on the partition', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -175,7 +175,7 @@ describe('which replicas are reported as being behind after a mode switch', () =
     ['cp', ['ap']],
     ['cp', ['ap', 'cp']],
   ] as const)(
-    'when the run starts in mode %s and a paused replica misses the switches to %j, only that replica is reported as behind',
+    'starting in mode %s and switching to %j, only the paused replica is reported as behind',
     (first, turns) => {
       const pause: Intervention = { kind: 'pause', at: ms(2000), host: 'nariman-point' };
       const switches = turns.map((next, i) => switchTo(next, ms(3000 + 1000 * i)));

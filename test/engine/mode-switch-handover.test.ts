@@ -40,15 +40,15 @@ test('on a mode switch, a Raft replica hands over the state after applying its w
   ]);
 });
 
-test('when Raft inherits versions at a mode switch, those not yet in its log count as older than those in it', () => {
+test('after a switch to Raft, inherited versions that are not yet in the log count as older than logged versions', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
-  // Elect replica 0 (pre-vote, then vote), then deliver its no-op entry and its pre-switch versions to replica 1.
+  // Elect replica 0 (pre-vote, then vote). It then sends replica 1 a no-op entry and its data from before the switch.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);
-  // Replica 1 forwards its data from before the mode switch. No client asked for that, so the operation id is 0.
+  // Replica 1 forwards its pre-switch versions. The message serves no client request, so its operation id is 0.
   expect(cluster.protocol.serves(cluster.take(1, 0, 'forward').message)).toBe(0);
   const left = exportVersions(cluster.state(1), createMerging(createRegisters({}), [0, 1]));
   expect(left.map(({ key, value }) => [key, value.data])).toEqual([

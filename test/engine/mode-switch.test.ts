@@ -121,7 +121,7 @@ describe('a replica that misses a mode switch', () => {
     },
   );
 
-  test('does not overwrite newer payments with an old one that only it holds, even after missing two switches', () => {
+  test('does not let its old, unreplicated payment overwrite newer ones, even after missing two switches', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
       kind,
       at: ms(1005 + 6000 * i),
@@ -173,7 +173,7 @@ test.each([
   ['cp', 'ap'],
   ['ap', 'cp'],
 ] as const)(
-  'a mode switch from %s to %s drops the messages that were sent just before it at the same simulated time',
+  'a mode switch from %s to %s drops the old mode’s messages, even those sent at the instant of the switch',
   (first, next) => {
     const at = ms(3000);
     const all = (kind: 'pause' | 'resume', time: number) =>
@@ -212,7 +212,7 @@ test('switching between AP and tunable changes only the quorum sizes', () => {
   expect(balances(simulation, SOUTH)).toEqual([450, 450]);
 });
 
-describe('custom quorum sizes that a minority cannot meet, when the service then switches to AP', () => {
+describe('a switch to AP when custom quorums are too large for the minority side', () => {
   const acts = [
     cut(ms(2000)),
     pay(ms(3000), 'asha', 50),
@@ -370,8 +370,8 @@ describe('a mode switch at an arbitrary time', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // Use only runs in which the client's own replica (0) is the leader. In other runs it would learn of the commit by
-    // relaying the reply, and the test needs only the leader to know.
+    // Only the leader must know of the commit. So skip runs in which the client's replica (0) is a follower: it would
+    // learn of the commit by relaying the reply.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];
@@ -384,7 +384,7 @@ describe('a mode switch at an arbitrary time', () => {
       (found) => found !== null,
     );
 
-  test('carries over log entries that a replica has not yet applied', () => {
+  test('preserves log entries that a replica has not yet applied', () => {
     const found = ledBySouth(fullEngineParts);
     expect(found.length).toBeGreaterThan(2);
     for (const each of found) expect([...each]).toEqual([500]);

@@ -99,7 +99,7 @@ test.each<[LatencySpec, number, number | null]>([
   },
 );
 
-test('the startup path without schema validation accepts only plain Raft runs that have no membership changes', () => {
+test('the Raft-only engine accepts only plain Raft runs without membership changes', () => {
   const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };
   const cut: Intervention = { kind: 'cut', at: 5, fibres: ['harbour'] };
   expect(plainRaft(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(

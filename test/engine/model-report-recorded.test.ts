@@ -88,7 +88,7 @@ test('the report counts operations, reads, concurrent and pending operations', (
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 0 });
 });
 
-test('when a client reads another’s write that has no known order relative to its own, the read-your-writes check skips it', () => {
+test('the read-your-writes check skips a read of another client’s write if the order of the two clients’ writes is unknown', () => {
   const { rungs, worst } = modelReportOfRecorded(litmus('A w x 1\nA r x 1\nB w x 2\nA r x 2'))!;
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(worst).toEqual({ k: 0, t: 0 });
@@ -148,7 +148,7 @@ test('a staleness proof names the oldest write that the read missed', () => {
   expect(proofOfLag(records, 4)).toMatchObject({ operations: [1, 2, 4], blame: 4 });
   const { records: first } = imported(litmus('A w x 1\nA w x 2\nB r x 1'))!;
   expect(proofOfLag(first, 2)).toMatchObject({ operations: [0, 1, 2], support: [{}, {}] });
-  // When looking for the missed write, the proof skips writes to other keys, writes that failed, and other reads.
+  // The proof ignores failed writes, writes to other keys, and other reads.
   const others = imported(litmus('A w y 1\nA w x 2\nA r x 2\nA w x 3\nB r x 0'))!.records;
   const refused = others.map((one, at) =>
     at === 1 ? { ...one, outcome: 'failed' as const } : one,

@@ -103,7 +103,7 @@ test.each([
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // This read starts after the previous one returns (2142 ms) and before its read repair arrives 20 ms later.
+        // Uma's read starts after Anil's returns (2142 ms), but before his read repair arrives 20 ms later.
         check(ms(2142 + wait), 'uma'),
       ];
       expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);

@@ -151,7 +151,7 @@ test('a link’s bandwidth adds a delay proportional to message size', () => {
   expect(stormy.length).toBeGreaterThan(10);
 });
 
-test('a link can duplicate messages between replicas, each with its own delay', () => {
+test('a link can duplicate a message between replicas, and each copy gets its own delay', () => {
   const scenario = row({
     clients: [clientAt('a', { id: 'phone', host: 'c', deadline: 900_000 })],
     services: { main: { mode: 'tunable', hosts: ['a', 'b', 'c'], initial: { wallet: 1 } } },
@@ -171,7 +171,8 @@ test('a link can duplicate messages between replicas, each with its own delay', 
   expect(questions).toHaveLength(2);
   expect(questions[0]!.payload).toBe(questions[1]!.payload);
   expect(questions[0]!.dueAt).not.toBe(questions[1]!.dueAt);
-  // Both copies of the request get a duplicated reply, which makes four. Clients' messages are never duplicated.
+  // The request arrives twice and each reply is duplicated, so there are four replies. Client messages are never
+  // duplicated.
   expect(asked(flights, 'read-reply')).toHaveLength(4);
   expect([asked(flights, 'request').length, asked(flights, 'reply').length]).toEqual([1, 1]);
   scenario.fibres = scenario.fibres.map((fibre) => ({ ...fibre, duplication: 0.25 }));

@@ -48,12 +48,9 @@ test.each([
   ['at another site', { place: 1 }],
   ['from another replica', { replica: 1 }],
   ['to reads', { op: { f: 'read' } }],
-])(
-  'an outage is still measured if, at the same time, there are successful replies %s',
-  (_, other) => {
-    expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
-  },
-);
+])('an outage is not masked by successful replies %s', (_, other) => {
+  expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
+});
 
 test('an outage lists its unanswered requests', () => {
   const { unanswered } = longestOutageOf(planted(`.r${CALM}rrr.`));

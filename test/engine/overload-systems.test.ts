@@ -63,7 +63,7 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
         expect(values['sold-twice']).toBe(0);
-        // Berths taken in the ledger minus berths confirmed to clients. A negative value would mean a lost booking.
+        // No confirmed booking is lost: the ledger has at least as many berths taken as were confirmed to clients.
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
@@ -78,7 +78,7 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
 
 describe('the `big-billion-days` case study of an overloaded online sale', () => {
   // Each row holds the id of an operator's decision, the minute to which the test postpones it, the minute at which to
-  // measure, and the metric that the delay should increase.
+  // measure, and the metric that the delay should lower.
   const DECISIONS = [
     ['stock-to-ap', 25, 50, 'promised'],
     ['pay-to-ap', 70, 80, 'paid'],
@@ -93,7 +93,7 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'the operator decision %s gives the highest metric value if taken on time, less if postponed and least if cancelled @prove',
+    'postponing the operator decision %s lowers its related metric, and cancelling the decision lowers it further @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

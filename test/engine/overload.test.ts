@@ -48,7 +48,7 @@ class Load implements Observer {
   }
 }
 
-/** The processing time per message at which the busiest host could handle only half of its traffic during the surge. */
+/** Returns the processing time per message that loads the busiest host to twice its capacity during the surge. */
 function twiceTheRate(mode: Mode): number {
   const load = new Load();
   const watching: SimulationOptions = { observers: () => [load] };
@@ -125,7 +125,7 @@ describe.each(['cp', 'ap'] as const)(
 
 describe('hosts that take zero time to process a message', () => {
   test.each(['cp', 'ap'] as const)(
-    'under %s, instant processing gives the same event trace as the default settings, whatever the queue limit',
+    'under %s, a processing time of zero is the default, and the queue limit then has no effect on the run',
     (mode) => {
       const hash = (settings: Run['settings']): string => {
         const simulation = createSimulation({

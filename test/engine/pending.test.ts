@@ -88,7 +88,7 @@ describe('a client with a pending payment', () => {
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
 
-  test('cancels a request that has not reached the coordinator, so that the payment is not made if the request arrives late', () => {
+  test('cancels a payment whose request has not reached the coordinator, so the request has no effect if it arrives late', () => {
     const [hold, release] = [
       { kind: 'message', at: s(3.0005), deed: 'hold' },
       { kind: 'message', at: s(30), deed: 'release' },

@@ -12,7 +12,7 @@ const SILENT: PolicyRule = { id: 'silent', when: { silent: 1 }, ...ONE };
 const LATE: PolicyRule = { id: 'late', when: { late: 0.1 }, ...ONE };
 const ALONE: PolicyRule = { id: 'alone', when: { silent: 2 }, refuse: true };
 
-/** Three replicas, each with a client that reads or overwrites one key: 20 times a second on `a`, 10 elsewhere. */
+/** Three replicas with one client each, all using one key. Host `a` gets 20 requests a second, the others 10. */
 const scenarioWith = (policy: PolicySettings, mode: 'cp' | 'tunable'): Scenario => ({
   version: 1,
   name: 'three',
@@ -263,7 +263,7 @@ describe('a policy reacts only to what its replica can observe, not to the actua
     expect(seenBy(0, { kind: 'cut', at: ms(1500), fibres: ['ac'] }, [SILENT])).toEqual([]);
   });
 
-  test('if a replica can receive but not send, its policy’s `late` condition (slow replies) matches, but `silent` does not', () => {
+  test('a replica that can receive but not send triggers its policy’s rule for late replies, not its rule for silent peers', () => {
     expect(seenBy(2, muteC(1500), [SILENT])).toEqual([]);
     const [change] = seenBy(2, muteC(1500), [SILENT, LATE]);
     expect(change).toMatchObject({ rule: { id: 'late' }, seen: { silent: [] } });
@@ -280,7 +280,7 @@ describe('a policy that changes the consistency level of one replica during a ru
   const rules = [{ ...SILENT, hosts: ['c'] }];
   const faults = [isolateC(2500), rejoinC(5500)];
 
-  test('a partitioned replica can read and write only if the consistency levels that its policy currently selects allow it', () => {
+  test('a partitioned replica can read and write once its policy has lowered its consistency level to ONE', () => {
     const run = until(2.9, runWith({ rules }, faults));
     expect(run.powers('main', 'k', ['c'])).toEqual([{ read: false, write: false }]);
     expect(run.looks('main', 'k')[2]).toBeNull();
@@ -349,7 +349,7 @@ describe('rating a policy’s decisions by comparing with the same run without t
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });
   });
 
-  test('when a replica’s policy rule changes three or more times in 10 s, the third and later changes count as oscillations', () => {
+  test('a replica’s change of policy rule counts as an oscillation if it is at least the third within 10 s', () => {
     const faults = [isolateC(500), rejoinC(1500), isolateC(2500), rejoinC(3500), isolateC(15_500)];
     const run = until(17, runWith({ rules: [SILENT] }, faults));
     expect(evaluate({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);

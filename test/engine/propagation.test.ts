@@ -3,7 +3,7 @@ import { operationId } from '../../src/engine/index.ts';
 import type { Flight } from '../../src/engine/kernel/ports.ts';
 import { Propagation } from '../../src/engine/measure/propagation.ts';
 
-test('the recorded outcomes of replication messages are read back unchanged after being stored as numbers', () => {
+test('the outcomes of replication messages survive a round trip through their numeric encoding', () => {
   const version = operationId(3, 1);
   const ended = [
     {

@@ -152,7 +152,7 @@ describe('consistency metrics', () => {
   const ofKey = run.history.filter((one) => one.op.key === 'expected' && isOk(one));
   const writes = ofKey.filter(({ op }) => op.f !== 'read');
   const reads = ofKey.filter(({ op }) => op.f === 'read');
-  /** Finds the first write that `read` missed although it was acknowledged earlier. One writer, so ids give the order. */
+  /** Finds the first acknowledged write that `read` missed. There is only one writer, so ids give the write order. */
   const firstMissed = (read: OperationRecord) =>
     writes.find(({ id, finishedAt }) => id > read.seen!.id && finishedAt < read.invokedAt);
   const stale = reads.filter(firstMissed);
@@ -206,7 +206,7 @@ describe('consistency metrics', () => {
 describe('metrics computed by the checkers', () => {
   const [cp, ap] = [at(13, island), at(13, { ...island, mode: 'ap' })];
 
-  test('two payments from one version count as a double spend', () => {
+  test('two payments based on the same version of the balance count as a double spend', () => {
     const pays = (client: string): Run['interventions'][number] => pay(SECOND, client, 400);
     const both = { ...island, scenario: 'mumbai', interventions: ['asha', 'ravi'].map(pays) };
     const spends = (run: Run) =>
@@ -237,7 +237,7 @@ describe('metrics computed by the checkers', () => {
     expectCount(ap, { measure: 'regressions' }, reads.filter(isLower));
   });
 
-  test('a metric that specifies another mode is measured on a run in that mode, with the same seed and at the same time', () => {
+  test('a metric that names another mode is measured by replaying the same run in that mode', () => {
     const violations = { measure: 'violations' } as const;
     expect(evaluate({ ...violations, mode: 'ap' }, cp)).toEqual(evaluate(violations, ap));
     expect(valueIn(ap)({ ...violations, mode: 'cp' })).toBe(0);

@@ -119,8 +119,7 @@ describe.each([
   },
   {
     name: 'microservices',
-    // Keep only the clients diner-1 to diner-5 and diner-10; of these, 5 and 10 order sold-out dishes. The cooking
-    // stage is shortened to 1 s, so that the random faults hit every stage of the saga.
+    // Diners 5 and 10 order sold-out dishes. Cooking is shortened to 1 s, so that faults hit every stage of the saga.
     scenario: shortened(microservices, /^diner-([1-5]|10)$/),
     settings: [{ path: 'services.desk.keys.pay:.flow.stages.cooking.delay', value: SECOND }],
     disagreements: lunchDisagreements,

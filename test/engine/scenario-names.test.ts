@@ -27,7 +27,7 @@ test.each([
   expect(nameProblem(text, 'id')).not.toBeNull(),
 );
 
-test('a scenario with Unicode and spaces in its names has the same trace hash and can be shared', () => {
+test('renaming with Unicode and spaces leaves a scenario shareable and its trace hash unchanged', () => {
   const mumbai = builtIn('mumbai')!;
   const named = [
     [{ what: 'site', id: 'bkc' }, 'Head Office'],

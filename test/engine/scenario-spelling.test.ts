@@ -112,7 +112,7 @@ test.each(['Two cities', 'दो शहर', 'Café <b>&</b> 🌧', '東京/大�
   },
 );
 
-describe('invalid input that spelling normalization rejects', () => {
+describe('input that is still invalid after its spelling is normalized', () => {
   test.each(['1,500', '', '0x10', '12 apples', 'Infinity'])(
     '"%s" is not accepted as a number',
     (duration) => {
@@ -129,7 +129,7 @@ describe('invalid input that spelling normalization rejects', () => {
     });
   });
 
-  test('a field that appears in two spellings is rejected', () => {
+  test('rejects a scenario that has both `duration` and `Duration`', () => {
     expect(refusal({ ...mumbai, Duration: 5 })).toMatchObject({
       kind: 'unknown-field',
       path: 'Duration',

@@ -381,7 +381,7 @@ describe('resolving the guided intro’s scenario without the validation schema'
     expect(resolveScenario(plain)).toEqual({ ok: true, value: plainScenario(plain) });
   });
 
-  test('returns null for a run with settings, with another built-in scenario or with a custom scenario', () => {
+  test('returns null if the run has custom settings or uses any other scenario', () => {
     for (const { name } of BUILT_IN.filter(({ name }) => name !== mumbai.name))
       expect(plainScenario(runOf({ scenario: name }))).toBeNull();
     const set = [{ path: 'services.main.read', value: 'ONE' }];

@@ -38,7 +38,7 @@ const isUnanswered = ({ outcome }: OperationRecord) =>
 const paid = ({ op, outcome }: OperationRecord): number =>
   outcome === 'ok' && op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-it('the metric for money created by refunds, and its per-payment breakdown, match the rise in the banks’ balances @prove', () => {
+it('the `money-created` metric and its per-payment breakdown both match the rise in total bank balances @prove', () => {
   const setup = { variant: 'answers-lost', strategy: 'hasty' };
   const { run, value, cases, casesAmount, count } = play('upi-evening', setup, 170);
   const atFirst = 3 * 5000 + 240 * 10_000;

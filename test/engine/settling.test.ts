@@ -92,7 +92,7 @@ describe('cases in which the check for eventual consistency gives no verdict', (
 });
 
 describe('eventual consistency is violated', () => {
-  test('when replicas have no mechanism to exchange missed writes, eventual consistency is violated', () => {
+  test('when replicas have no way to exchange missed writes', () => {
     expect(eventually({ at: HEAL + ms(300), dynamo: NO_REPAIR })).toBe(NOT_YET);
     expect(eventually({ at: HEAL + ms(3000), dynamo: NO_REPAIR })).toBe('violated');
   });

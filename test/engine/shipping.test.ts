@@ -132,13 +132,13 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(simulation.measures().agree).toBe(true);
   });
 
-  test('when forced on the current leader, it completes the reads that were waiting for an unreachable follower', () => {
+  test('a takeover by the current leader completes the reads that were waiting for an unreachable follower', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const timeline = [cut(3 * S), asks(3010 * MS, 'a'), takeover(3040 * MS, 'a')];
     expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
   });
 
-  test('when the current leader takes over during a leadership transfer, it serves the requests that were queued', () => {
+  test('when forced on the current leader during a leadership transfer, it serves the queued requests', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     // The transfer's target, `b`, replies at 3,028 ms and is cut off before the payment's log entry reaches it.
     const timeline = [
@@ -253,7 +253,7 @@ describe('the metrics of a failover', () => {
   );
 });
 
-describe('a Raft leader’s planned transfer', () => {
+describe('a planned transfer of Raft leadership', () => {
   test.each([
     ['to a learner, which takes the leader’s vote', ASYNC, {}, ['b']],
     ['to a voter, under leases', { members: ['a', 'b'], reads: 'lease' }, {}, ['a', 'b']],
@@ -312,7 +312,7 @@ describe('Raft local reads at a learner (a non-voting replica) that is partition
     },
   );
 
-  test('if the service has only one host, its local reads never exceed the staleness bound', () => {
+  test('by contrast, a service with only one host never exceeds the staleness bound', () => {
     const { services, clients } = sites({ reads: 'local', maxAge: S, whenStale: 'refuse' }, []);
     const simulation = played({}, [], 12 * S, {
       services: { main: { ...services.main, hosts: ['a'] } },
@@ -332,7 +332,7 @@ describe('Raft local reads at a learner (a non-voting replica) that is partition
 describe('session consistency for reads that Raft replicas serve locally', () => {
   const raft = { ...ASYNC, reads: 'local', session: true };
 
-  test('after a client has written to the new primary, its session guarantees make a read at the old primary fail', () => {
+  test('a client that has written to the new primary cannot read from the old primary', () => {
     const timeline = [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('when a strategy moves a client to another service, a scripted move to a host outside that service is dropped', () => {
+test('if a strategy assigns a client to another service, the client’s scripted moves to hosts outside that service are dropped', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,

@@ -173,7 +173,7 @@ describe('the message shown at the end of a case study’s run', () => {
     [1, ['some']],
     [2, ['many', 'some']],
   ])(
-    'with n = %s, the first ending whose condition holds is shown, plus the next one that holds if it sets `continues`',
+    'with n = %s, the first matching ending is shown, and `continues` adds the next matching one',
     (n, keys) => {
       expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
     },

@@ -14,7 +14,7 @@ test('an expected result given as a range tolerates 3 outliers in 100 runs, but 
   expect(borneOut({ range: [0, 4] }, [3, 3, 9]).holds).toBe(false);
 });
 
-test('a case study’s expected mean is enforced only over at least 100 runs', () => {
+test('a case study’s expected mean is checked only if there are at least 100 runs', () => {
   const claim = { range: [0, 5], mean: [1, 2] } as const;
   expect(borneOut(claim, [0, 0]).holds).toBe(true);
   expect(borneOut(claim, Array<number>(100).fill(0)).holds).toBe(false);
@@ -73,8 +73,8 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   );
 });
 
-test('when a fault’s trigger condition never occurs, the case study’s expected result is reported as failed', () => {
-  // The fault waits for a two-phase commit to be prepared, which never happens without the claim's strategy.
+test('a case study’s claim fails if the fault that it depends on is never triggered', () => {
+  // Remove the strategy, so that no two-phase commit is ever prepared and the fault never triggers.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);

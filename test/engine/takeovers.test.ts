@@ -59,7 +59,7 @@ describe.each([
       },
     );
 
-    test('an automatic takeover overrides an earlier takeover if the replica that takes over knows of the earlier one', () => {
+    test('an automatic takeover overrides an earlier takeover that the new leader knows about', () => {
       const crash = { kind: 'crash', at: 2 * S, host: 'a' };
       expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
     });
@@ -81,7 +81,7 @@ describe.each([
   },
 );
 
-describe('a failover of a service that a multi-step payment calls', () => {
+describe('a multi-step payment during the failover of a service that it calls', () => {
   const flow = {
     request: 'pay',
     calls: { debit: { act: 'take', service: 'main' } },
@@ -137,7 +137,7 @@ describe('a failover of a service that a multi-step payment calls', () => {
     },
   );
 
-  test('while the old primary still serves requests, the `notApplied` filter finds the debits that the new primary lacks', () => {
+  test('during split brain, the `notApplied` filter finds the debits that are missing from the new primary', () => {
     const simulation = played(shop(100_000), 3900 * MS);
     const { operations } = evaluate({ measure: 'ok', notApplied: ['debit'] }, simulation);
     expect(operations).toEqual(missingFromBooks(simulation));

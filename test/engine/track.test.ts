@@ -24,7 +24,7 @@ describe('metrics of how a value changes across one client’s reads', () => {
     ['largestRise', 1],
     ['largestDrop', -1],
   ] as const)(
-    'the measure %s gives the largest such change between two consecutive reads, and identifies the later read',
+    'the metric %s compares consecutive reads, and identifies the read at which the largest change was seen',
     (measure, sign) => {
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);
@@ -42,7 +42,7 @@ describe('metrics of how a value changes across one client’s reads', () => {
   });
 
   test.each([50, 100])(
-    'the `valueAge` metric at percentile %i is the time from a write’s start to the end of a read that returned its value',
+    '`valueAge` at percentile %i measures the time from a write’s start until a read returns its value',
     (percentile) => {
       const writtenAt = (data: number): number =>
         run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)

@@ -17,7 +17,7 @@ const waited = ({ simulation }: ReturnType<typeof reported>): number[] =>
     ({ invokedAt, finishedAt }) => Math.round((finishedAt - invokedAt) / 1e5) / 10,
   );
 
-test('if a node is cut off from the leader, a follower that still hears the leader ignores that node’s vote requests', () => {
+test('a follower that still hears from the leader ignores vote requests from a node that is cut off from the leader', () => {
   const acts = [isolation('block', 2500, 'west', ['north']), ...steadily('east')];
   const shipped = reported(raft({ preVote: false }), acts, SHIPPED).report;
   expect(shipped.availability.overall).toBe(1);
@@ -91,7 +91,7 @@ test('with Cassandra’s defaults, a later write from a coordinator with a slow 
   expect(differencesSince(4, scenario, acts)).toEqual([]);
 });
 
-test('a local read in a minority succeeds but is stale, and is attributed to the partition', () => {
+test('a local read on the minority side returns stale data, and the report blames the partition', () => {
   const invariants = [{ name: 'linearizable' as const, promisedIn: ['cp'] }];
   const acts = [isolation('block', 2000, 'west'), pays(3000, 'east', 100), reads(5000, 'west')];
   const { simulation, report } = reported(raft({ reads: 'local' }, { invariants }), acts);
@@ -122,7 +122,7 @@ describe('leadership metrics', () => {
     },
   );
 
-  test('measure the time without a leader, which stops counting when the run ends or switches to AP', () => {
+  test('count the time without a leader until the run ends or switches to AP', () => {
     const apart = [isolation('block', 4000, 'north'), isolation('block', 4000, 'east')];
     expect(metricsOf(apart)).toMatchObject({
       'raft.leaderChanges': 0,

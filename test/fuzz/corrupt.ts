@@ -64,7 +64,7 @@ const NASTY: readonly unknown[] = [
 
 type Holder = Record<string, unknown>;
 
-/** Picks a random object or array in nested data, and one of its keys. It descends each level with probability 80%. */
+/** Picks a random object or array nested in `data`, and one of its keys. Goes deeper with an 80% chance at each level. */
 function somewhere(data: unknown, dice: Dice): readonly [holder: Holder, name: string] | null {
   let found: readonly [Holder, string] | null = null;
   for (let at = data; typeof at === 'object' && at !== null;) {

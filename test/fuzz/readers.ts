@@ -106,8 +106,8 @@ const links: Reader = {
 };
 
 /**
- * The fuzzer limits the work that reading one input may take, and that limit assumes small files. So leave out the
- * large `upi-evening` scenario and most of the `paytm` scenario's background clients.
+ * Keep the inputs small, because the fuzzer limits the work per input. Omit the large `upi-evening` scenario and most
+ * of `paytm`'s background clients.
  */
 const SMALL_SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((builtIn) =>
   builtIn.name === 'paytm'

@@ -39,7 +39,7 @@ describe('the explanation of a violation', () => {
   });
 
   it.each(all)(
-    'the explanation is translated into language %s sentence by sentence, using that language’s script',
+    'in language %s, the explanation has the expected sentences and uses that language’s script',
     (language, own) => {
       const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
       expect(first).toContain('read → 0');
@@ -102,7 +102,7 @@ describe('the explanation of a violation without a cycle', () => {
     ).toContain('A saw what B would have written, but B was refused.');
   });
 
-  it('if a read returns a value that nobody wrote, the explanation says that nothing accounts for it and suggests a valid value', () => {
+  it('if a read returns a value that nobody wrote, the explanation says so and suggests a valid value', () => {
     expect(explanationOf(...didRead(1, 7))).toContain(
       'Nothing that was done before A ended explains its answer. A could rightly have answered 0.',
     );

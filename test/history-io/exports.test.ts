@@ -110,7 +110,7 @@ test('when UPI payments are made one after another, checking their exported hist
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('when the bank itself updates a payment order, reading that order is not reported as reading a value that nobody wrote @prove', () => {
+test('reading a payment order that the bank itself updated is not reported as a thin-air read @prove', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

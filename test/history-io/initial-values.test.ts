@@ -111,7 +111,7 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
   });
 
-  test('warns if a violation would vanish had the key started with a value that was written only to another key', () => {
+  test('a read of a value written only to another key is a violation, with a warning about the assumed initial value', () => {
     const mixed = [...writes('tea', 6), ...reads('rice', '6')];
     expect(verdictAndWarnings(mixed)).toEqual(['violated', 'initial-rejected']);
     expect(verdictAndWarnings(mixed, { init: 6 })).toEqual(['ok']);

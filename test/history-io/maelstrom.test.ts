@@ -16,7 +16,7 @@ const reads = (process: number, value: string | number): string[] => done(proces
 const final = (process: number, value: string | number): string[] =>
   reads(process, `${value}, :final? true`);
 
-test('when a Maelstrom history has no reads, its [key value] pairs are detected from a compare-and-set or a transaction', () => {
+test('a Maelstrom history without reads is recognised as multi-key from a compare-and-set or a transaction', () => {
   const keyed = (key: number) =>
     edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
   expect(judged(keyed(8)).judgement.verdict).toBe('ok');
@@ -148,7 +148,7 @@ describe.each([
     }
   });
 
-  test('the report suggests this `--model` only for a history that converges but is not linearizable', () => {
+  test('the report suggests checking against this model only if the history converges but is not linearizable', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);
@@ -173,7 +173,7 @@ test.each([
   ],
   ['absent-after-write', [...done(9, 'write', '[8 1]', 'info'), ...done(2, 'cas', '[8 [1 2]]')]],
 ])(
-  'the warning `%s` is given if a key is read as missing after another operation has seen that it exists',
+  'warns with `%s` when a read reports a key missing that is already known to exist',
   (kind, events) => {
     const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
     const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);

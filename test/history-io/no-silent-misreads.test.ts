@@ -137,7 +137,8 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // Formats named `…Input` put the status in the operation's input, which the importer ignores, so they only warn.
+    // The `…Input` formats put the status in the operation's input, which the importer ignores. For them, require only
+    // a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

@@ -33,7 +33,7 @@ test.runIf(isThere).each([
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
 ])(
-  'when the histories in %s are converted back to their original file format, their first violating events stay the same',
+  'converting each history in %s back to its original file format does not change its first violating event',
   (name, write) => {
     const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
     const verdicts = lines.map((line) => {

@@ -104,7 +104,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'when a get has the ambiguous output %j, the verdict is "unknown" only if it depends on that get',
+    'a get with the ambiguous output %j makes the verdict "unknown" only if that get could change the verdict',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);

@@ -19,7 +19,7 @@ test('each key can have a different inferred initial value', () => {
 
 describe('a history that reads a value whose only write failed', () => {
   const text = edn('0 invoke write 3', '0 fail write 3', '1 invoke read nil', '1 ok read 3');
-  test('that value is not inferred to be the initial value, and the result says which initial value was assumed instead', () => {
+  test('is a violation, and the result reports that the initial value was assumed to be null', () => {
     const { judgement, assumed } = judged(text);
     expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
   });
@@ -113,7 +113,7 @@ test.each([
   ['overlaps the first transfer', '0 invoke read nil', '1 invoke transfer'],
   ['comes after it', '1 invoke transfer', '0 invoke read nil'],
 ])(
-  'when a bank history begins with a transfer and a read, its initial balances are inferred if the read %s',
+  'a bank history’s initial balances are inferred from a read that is concurrent with a transfer (the read %s)',
   (_, first, second) => {
     const transfer = '{:from :a, :to :b, :amount 10}';
     const spelled = (event: string): string =>

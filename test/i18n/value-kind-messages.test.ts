@@ -54,7 +54,7 @@ const BY_NAME: Readonly<Record<string, unknown>> = {
   writes: SHARE,
 };
 
-/** Parameters to render any message with: the value in BY_NAME, or 2 for any other name. */
+/** Dummy parameters that fit every message. A parameter that is missing from `BY_NAME` gets the value 2. */
 const ANYTHING = new Proxy(BY_NAME, { get: (known, name) => known[String(name)] ?? 2 });
 
 function sentences(node: unknown, path: string): [path: string, text: string][] {

@@ -3,8 +3,8 @@ import type { OpenExaminer } from '../../src/worker/batch/client.ts';
 import { examiner } from '../../src/worker/batch/examine.ts';
 
 /**
- * Creates a fake lesson worker. With `withSeeds`, it also rechecks the answers to prediction questions under other
- * seeds, which is twenty times the work.
+ * Creates a fake lesson worker. It ignores requests to recheck answers under other seeds unless `withSeeds` is set,
+ * because they take twenty times the work.
  */
 export function examinerHere(withSeeds = false) {
   const waiting: (() => void)[] = [];

@@ -104,7 +104,7 @@ test('the lesson’s diagram marks a train departure board as stale only once it
   ]);
 });
 
-test('a diagram that compares two runs shows one chain per run, from the paying client to the reader or the leader', () => {
+test('a diagram that compares two runs shows a row of boxes per run, from the payer to the reader or the leader', () => {
   expect(boxes(lessonOf('beat'), 3)).toEqual([
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',

@@ -186,7 +186,7 @@ describe('the metrics that a lesson reads from its run', () => {
       [0, 400, 0, 0],
     ],
   ])(
-    'give each client’s acknowledged and debited amounts when Asha’s payment has an unknown outcome and %s',
+    'give the amounts acknowledged and debited per client when Asha’s unanswered payment %s',
     (_, interventions, books) => {
       expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
     },
@@ -208,7 +208,7 @@ describe('the metrics that a lesson reads from its run', () => {
     ]);
   });
 
-  test('a lesson’s metrics are the same whether its run is simulated from the start or continued from an earlier one', () => {
+  test('reusing a lesson evaluator across runs and times gives the same trace hash as a fresh evaluator', () => {
     const reader = new LessonEvaluator();
     const first = runOf({ mode: 'cp', interventions: [hers] });
     const changed = { ...first, interventions: [hers, cut(1035)] };

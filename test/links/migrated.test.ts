@@ -53,7 +53,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('an invalid `shares` key (no `join: merge`) %s is migrated in an old run, but rejected in a current run', (_, written, stock) => {
+])('a key declared as `shares` %s, without `join: merge`, is migrated in an old run but rejected in a current one', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);

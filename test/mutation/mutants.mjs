@@ -69,8 +69,8 @@ function ofExpression(code, node) {
 }
 
 /**
- * Returns the mutants of a condition. One negates it, unless it is a binary, logical or unary expression, where that
- * would be redundant. If the condition guards an early exit, another replaces it with `false`.
+ * Mutates a condition by negating it and, if it guards an early exit, by replacing it with `false`. Negation is skipped
+ * as redundant for binary, logical and unary expressions.
  */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;

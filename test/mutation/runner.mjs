@@ -1,6 +1,6 @@
 /**
- * Test runner for `npm run mutation`. Runs each test once to measure its time and the mutants it reaches, then
- * once with each of those enabled. A failure kills the mutant.
+ * Test runner for `npm run mutation`. Runs each test once to time it and find the mutants that it reaches. Then reruns
+ * the test with each such mutant enabled; a failure kills the mutant.
  */
 import { setMaxListeners } from 'node:events';
 import { appendFileSync, readFileSync } from 'node:fs';

@@ -130,7 +130,7 @@ describe('the standard suite of fault tests (the battery)', SLOW, () => {
 
   const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
   test.each(names)(
-    'in %s, the tests find a cause for every failed or inconsistent request, and no guarantee is violated @prove',
+    'in scenario %s, every failed or inconsistent request has a known cause, and no guarantee is violated @prove',
     (scenario) => {
       const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
       expect(all).toHaveLength(plan.cases.length);

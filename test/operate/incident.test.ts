@@ -220,7 +220,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('when links are cut a microsecond apart, as happens while playback is paused, all the cuts get the same detection time', () => {
+test('cuts made a microsecond apart, as they are during a playback pause, share one detection time', () => {
   const cuts = [...ISLAND, 'airoli'].map((fibre, i) => ({ ...cut([fibre]), at: at + i }));
   const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
   const { noticedAt } = events[ISLAND.length - 1]!;

@@ -80,7 +80,7 @@ test('a read contacts only as many replicas as its consistency level needs', () 
   });
 });
 
-test('QUORUM needs floor(RF/2)+1 of the replicas in all datacentres, and LOCAL_QUORUM of those in the local one', () => {
+test('QUORUM needs a majority of all replicas, and LOCAL_QUORUM a majority of the local datacentre’s replicas', () => {
   const regionOf = (replica: number): string => (replica < 3 ? 'mumbai' : 'delhi');
   const owners = [0, 1, 2, 3, 4, 5];
   const need = (level: ConsistencyLevel): number =>

@@ -208,7 +208,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** Replicates one change to both replicas, then makes a concurrent change on each. True if both keep all three. */
+/** True if two replicas end up with all three changes: an initial one, and two concurrent ones. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {

@@ -60,7 +60,7 @@ test('§4.5 any replica can coordinate a key, even one that does not store it', 
   expect(nodes.state(outsider).store.has('wallet')).toBe(false);
 });
 
-test('§4.5 a write is successful once W - 1 others have answered the coordinator', () => {
+test('§4.5 a write succeeds once W - 1 other replicas have acknowledged it to the coordinator', () => {
   const nodes = new Cluster(5, { write: 3 });
   const id = nodes.invoke(0, write(500));
   nodes.exchange(0, 1);

@@ -106,7 +106,7 @@ test('when a read repair is acknowledged after its read timed out, the client ge
   expect(nodes.held()).toEqual([500, 500, 500]);
 });
 
-test('when a coordinator’s clock is behind, its write still overwrites the version that it already holds', () => {
+test('a coordinator with a lagging clock still overwrites its stored version with a new write', () => {
   const nodes = new dynamo.Cluster(3, {}, [0, -SECOND / 2]);
   for (const [replica, data] of [500, 400].entries()) {
     nodes.perform(replica, dynamo.write(data));

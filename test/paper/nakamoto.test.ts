@@ -56,7 +56,7 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   /** Stop once the 10 % miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
   const HOPELESS = 8;
 
-  /** Races the two miners. Returns the height of the 90 % miner's chain at the last moment when it was not ahead. */
+  /** Races the two miners. Returns the 90 % miner's chain height just before it takes the lead for good. */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -74,7 +74,7 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   }
 
   test(
-    `in ${RUNS} races, the 10 % miner catches up after z blocks as often as the exact formula predicts @prove`,
+    `in ${RUNS} races, the 10 % miner draws level at height z or later as often as the exact formula predicts @prove`,
     { timeout: 600_000 },
     () => {
       const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
@@ -155,7 +155,7 @@ describe('Nakamoto consensus after a partition', () => {
     expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
   });
 
-  test('while a crashed replica’s chain still contains a payment from a discarded fork, the payment is not counted as undone', () => {
+  test('a payment from a discarded fork does not count as undone while a crashed replica still has it in its chain', () => {
     const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
     run.runUntil(110 * SECOND);

@@ -42,7 +42,10 @@ export function onlyOneRivalPays(nodes: Cluster, afterBothPropose = (): void => 
   return [first, second].filter((id) => nodes.replies.get(id)?.outcome === 'ok').length === 1;
 }
 
-/** Paxos chooses n0's payment, but n0 is partitioned before sending Commit. Returns true if n2 then reads the payment. */
+/**
+ * Cuts off replica 0 after Paxos has chosen its payment, but before it sends Commit. Returns true if a read at replica
+ * 2 still sees the payment.
+ */
 export function chosenValueSurvives(nodes: Cluster): boolean {
   proposePayment(nodes, 0, 400);
   nodes.exchange(0, 1, 'paxos-propose');

@@ -51,7 +51,7 @@ describe('a Paxos acceptor', () => {
     });
   });
 
-  test('does not store an accepted version until it is committed', () => {
+  test('does not apply an accepted proposal to its data until the proposal is committed', () => {
     const nodes = serial();
     proposePayment(nodes, 0, 400);
     nodes.deliver(0, 1, 'paxos-propose');

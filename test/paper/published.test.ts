@@ -1,7 +1,6 @@
 /**
- * Checks each of the laboratory's experiments against the numbers in its paper, and that the CLI's scenario files
- * match the laboratory's. By default a few runs check each table and must detect a deliberately wrong scenario.
- * With PROVE=1 each row gets as many runs as a verdict needs.
+ * Checks the laboratory's experiments against the published numbers and the CLI's scenario files. By default this is a
+ * smoke test of a few runs; PROVE=1 does enough runs to check every number.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { setImmediate as others } from 'node:timers/promises';
@@ -15,12 +14,12 @@ vi.setConfig({ testTimeout: 900_000 });
 
 interface SmokeCheck {
   readonly runs: number;
-  /** Ids of the published results that `runs` runs must match within tolerance. Others need only not be contradicted. */
-  readonly settles: readonly string[];
   /**
-   * The name of a scenario, and a function that deliberately breaks it. With only `runs` runs, the experiment must
-   * notice that the results then differ from the published ones.
+   * Ids of the published results that the smoke check must confirm within tolerance. The remaining results pass unless
+   * the check contradicts them.
    */
+  readonly settles: readonly string[];
+  /** A deliberate mistake in one scenario. The experiment must detect it within `runs` runs. */
   readonly mistake: readonly [scenario: string, change: (right: Scenario) => Scenario];
 }
 
@@ -81,8 +80,8 @@ function part({ published, scenarios }: Experiment, name: string) {
 type Part = ReturnType<typeof part>;
 
 /**
- * Runs the experiment, and returns the paper's result rows that the measurements contradict by over 4 standard
- * deviations. The rows listed in `settles` must fit within 2.
+ * Runs the experiment and returns the published results that differ from ours by more than 4 standard deviations. For
+ * the rows in `settles`, the limit is 2.
  */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
@@ -95,7 +94,7 @@ function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   });
 }
 
-/** The experiment that runs only with PROVE=1. It needs the most runs, and is just `pbs-ssd` with other delays. */
+/** Run this experiment only with PROVE=1: it needs the most runs, and differs from `pbs-ssd` only in its delays. */
 const LONG = 'pbs-disk';
 const SELECTED = EXPERIMENTS.filter(({ id }) => process.env['PROVE'] || id !== LONG);
 
@@ -104,7 +103,7 @@ describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const)
   (id, experiment) => {
     const few = SMOKE_CHECKS[id]!;
 
-    test('a small sample of simulated runs is consistent with every result published for this experiment @prove', () => {
+    test('a small sample of simulated runs contradicts none of the published results @prove', () => {
       const rows = experiment.published.map(({ row }) => row);
       expect(rows).toEqual(expect.arrayContaining([...few.settles]));
       const names = Object.keys(experiment.scenarios);
@@ -179,7 +178,7 @@ const FOLDER = new URL('scenarios/', import.meta.url);
 const scenarioOf = (file: string): Scenario =>
   valueOf(loadScenario(readFileSync(new URL(file, FOLDER), 'utf8')));
 
-/** The next test skips this file, as no published table covers it. wars.test.ts checks it against the WARS model. */
+/** Skipped below, because it matches no published table. wars.test.ts checks it against the WARS model. */
 const WAN = 'pbs-wan-r1-w1.json';
 
 test.each(readdirSync(FOLDER).filter((file) => file !== WAN))(

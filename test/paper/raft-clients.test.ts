@@ -151,7 +151,7 @@ describe('Raft client requests without a reachable leader', () => {
     expect(cluster.value(0)).toBe(500);
   });
 
-  test('a replica without a leader counts its reachable peers from zero at each probe, ignoring earlier probes', () => {
+  test('a reachability probe does not count peers that answered only an earlier probe', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.perform(0, read);
     cluster.now = 100_000;

@@ -235,7 +235,7 @@ test('dissertation 6.2 (CheckQuorum): a leader without a majority for an electio
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('dissertation 6.2 (CheckQuorum): once a majority acknowledges a heartbeat, the step-down timer runs from its send time', () => {
+test('dissertation 6.2 (CheckQuorum): the step-down timer counts from when the leader sent the last majority-acked heartbeat', () => {
   const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');

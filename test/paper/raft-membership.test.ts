@@ -30,7 +30,7 @@ describe('joint consensus (§6)', () => {
     ['a majority of the old group alone', [0, 1], false],
     ['majorities of both', [0, 1, 3], true],
   ])(
-    'if the leader can reach %s (replicas %s), then “it can commit and be re-elected” is %s',
+    'when the leader reaches %s (replicas %s), its ability to commit and be re-elected is %s',
     (_, reached, decides) => {
       const cluster = three();
       cluster.cut(
@@ -108,14 +108,14 @@ test('when a new leader missed the latest membership change request, it does not
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('when a membership request looks like a no-op to a stale leader, that leader still applies it once re-elected', () => {
+test('a stale leader keeps a membership request that seems to change nothing, and applies it once re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // Replica 0 is cut off and still believes that the voters are 0, 1 and 2, so it treats this request as a no-op.
+  // a membership change that a stale leader sees as a no-op is still applied after its re-election
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);

@@ -1,4 +1,4 @@
-/** One schedule per well-known Raft bug, which violates safety only when that bug is injected. */
+/** One schedule for each well-known Raft bug. Each schedule violates safety only when its bug is injected. */
 import { expect, test } from 'vitest';
 import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';
 import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
@@ -25,7 +25,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Figure 8 of the Raft paper. The 65 old-term entries overflow one message, so most arrive before the new no-op.
+  // Figure 8 of the Raft paper. A message holds at most 64 entries, so 64 of the 65 old-term entries are replicated
+  // before the new leader's no-op.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {

@@ -54,7 +54,7 @@ function catchingUp() {
   return cluster;
 }
 
-test('while a snapshot is in flight to a follower, the leader sends it only heartbeats', () => {
+test('the leader sends only heartbeats to a follower that is waiting for a snapshot', () => {
   const cluster = catchingUp();
   const { message } = cluster.take(0, 2);
   expect([messageClass(message), serves(message)]).toEqual(['copy', 0]);
@@ -89,7 +89,8 @@ test('Figure 13, rule 1: a replica rejects a snapshot from a stale term and repl
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
   expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
-  // The reply must say `refused`: a sender that has since become leader of term 9 would otherwise see a success.
+  // The reply must say `refused`. Otherwise, if the sender has since become leader of term 9, it would take the reply
+  // for a success.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });
 

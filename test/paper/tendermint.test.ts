@@ -221,7 +221,7 @@ test('Algorithm 1, line 49: precommits from an earlier round decide a block once
   expect(one.state().block).toBe(B);
 });
 
-test('Algorithm 1, line 55: a replica skips to a later round on messages from f + 1 replicas in that round, but not f', () => {
+test('Algorithm 1, line 55: skipping to a later round takes messages from f + 1 replicas in that round; f are not enough', () => {
   const one = replica();
   one.votes('prevote', 5, null, [0]);
   one.votes('precommit', 5, null, [0]);
@@ -284,7 +284,7 @@ test('if a proposer’s message to itself is dropped, it still prevotes for its 
   expect([one.cast(), one.state().pending]).toEqual([['prevote 0 1'], []]);
 });
 
-test('when a block’s prevotes arrive after its round, it is proposed again as the valid block (Algorithm 1, line 42)', () => {
+test('a block whose prevote quorum arrives late is proposed again in a later round (Algorithm 1, line 42)', () => {
   const one = replica(2);
   one.votes('prevote', 1, null, [0, 1]);
   one.proposal(0, A);
@@ -297,7 +297,7 @@ test('when a block’s prevotes arrive after its round, it is proposed again as 
   });
 });
 
-test('a commit message decides all its blocks, even if one block’s precommits arrived earlier', () => {
+test('a commit message commits all of its blocks, even if the replica already has the precommits for one of them', () => {
   const one = replica();
   const chain = [A];
   for (const height of [2, 3, 4]) chain.push(block(height, { height, parent: chain.at(-1)!.id }));

@@ -114,7 +114,7 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
     );
     expect(asked.length).toBeGreaterThan(10);
     const answered = asked.filter(({ outcome }) => outcome === 'ok');
-    // Null means that no request from the city succeeded. Otherwise all must succeed, or most under Paxos.
+    // Return null if all of the city's requests failed.
     if (answered.length === 0) return null;
     // Under Paxos, a request that contends with another for the same wallet restarts and can miss its deadline.
     if (service.write === 'SERIAL') expect(answered.length).toBeGreaterThan(0.8 * asked.length);

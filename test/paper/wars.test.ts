@@ -166,7 +166,8 @@ test('the engine matches the WARS model across three datacentres 75 ms apart @pr
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // A read request's delay to replica `to`. Each trial starts at replica 0, so the reader changes city then.
+    // Delay of a read request to replica `to`. A call with `to === 0` marks a new trial, so move the reader to the next
+    // datacentre.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);

@@ -82,7 +82,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const total = (rates: readonly (number | null)[]): number =>
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
       const { messages } = until;
-      // The chart's first column includes messages sent at time 0, so expect 0 until that column is complete.
+      // Only complete columns are summed. Until there is one, expect 0, even if messages were sent at time 0.
       expect([total(sent), total(died)]).toEqual(
         whole === 0 ? [0, 0] : [messages.sent, messages.lost],
       );

@@ -145,7 +145,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('after a violation, the checker does not infer the register’s current value from an operation that was already pending', () => {
+test('after a violation, an operation that was already pending does not determine the register’s current value', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -153,7 +153,7 @@ test('after a violation, the checker does not infer the register’s current val
   expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
   expect(told.run(3, 'read', 2)).toBeUndefined();
-  // After a violation, an operation that overlapped it must not decide which conflicting version is current.
+  // Update 11 began before the violation, so it must not decide which conflicting version is current.
   expect(told.ok(11, 'update', 1)).toBeUndefined();
   expect(told.run(4, 'read', 11)).toBeUndefined();
   expect(told.run(5, 'read', 2)).toBe('stale');
@@ -164,8 +164,7 @@ test('when a version was overwritten so long ago that the checker has discarded 
   // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // After a violation, the checker no longer knows the register's value. So it accepts a read of any one old version
-  // (8), but then not a read of a different one (9).
+  // After a violation, the current value is unknown. The next read (8) establishes it, so a read of 9 then fails.
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -197,15 +196,14 @@ test.each([
   ['read', true, [1, 2, 3]],
   ['followed', false, [1, 3, 4]],
 ])(
-  'when two updates build on one discarded version, the proof cites the operation that %s the first update',
+  'when two updates start from the same discarded version, the proof cites the operation that %s the first update',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);
     if (read) told.run(2, 'read', 1);
     told.run(4, 'update', 1);
     told.invoke(3, 'update');
-    // After this read the checker is tracking four versions, which makes it discard the oldest two. The pending update
-    // then reports that it read version 0, one of those discarded.
+    // This read makes the checker discard version 0, which the pending update then reports having read.
     told.run(5, 'read', 4);
     expect(told.ok(3, 'update', 0)).toBe('fork');
     expect(told.last!.operations).toEqual(proof);

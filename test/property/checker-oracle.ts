@@ -8,7 +8,7 @@ interface Operation {
   /** Completion index. Infinity if pending or unknown: it may take effect later, or never. */
   end: number;
   optional: boolean;
-  /** The version that a read returned, an update read, or a CAS expects. Undefined matches any. */
+  /** The version that the operation read or, for a CAS, expects. Undefined matches every version. */
   seen: number | undefined;
 }
 

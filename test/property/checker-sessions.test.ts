@@ -109,7 +109,7 @@ describe('session guarantee violations', () => {
     expect(driver.kinds).toEqual(['monotonic-writes']);
   });
 
-  test('“writes follow reads” is violated when a client sees a reply but not the question that the reply’s writer had read', () => {
+  test('“writes follow reads” is violated when a client sees a write but misses a value that the writer had read before it', () => {
     const driver = new SessionDriver();
     const question = driver.update(0, 'wallet', INITIAL);
     driver.read(1, 'wallet', question);
@@ -187,7 +187,7 @@ describe('histories that session guarantees allow', () => {
     }
   });
 
-  test('if a version is read before its write completes, it still counts in later checks of monotonic reads', () => {
+  test('a monotonic-reads violation is detected even if the older version’s write completes after the first read', () => {
     const driver = new SessionDriver();
     const slow = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } });
     const next = driver.update(1, 'wallet', slow);

@@ -236,7 +236,7 @@ describe('counting acknowledged characters missing from a text', () => {
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('the count is 0 once all replicas are merged; at a single replica it is at most the number of characters typed elsewhere', () => {
+  test('no characters are missing after a full merge, and before it a replica lacks at most those typed elsewhere', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
     forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {

@@ -48,8 +48,8 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // `worst` is the earliest of the reads whose total is furthest from the expected total. The read `missing` omits an
-    // account, but its total is right.
+    // The worst violation is the read whose total is furthest off, and the earliest read wins a tie. Omitting an empty
+    // account does not change the total.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
@@ -162,7 +162,7 @@ describe('grow-only set invariant', () => {
     expect(judgeSet(seen).first).toMatchObject({ kind: 'lost', at: 2, blame: [1] });
   });
 
-  test('when the only read that lacks an element began before its add was acknowledged, the element does not count as lost', () => {
+  test('an element is not lost just because it is missing from a read that began before the add was acknowledged', () => {
     const operations = operationsFrom([2, 'invoke', 'read'], ...done(1, 'add', 1), [
       2,
       'ok',

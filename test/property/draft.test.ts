@@ -161,7 +161,7 @@ test.each(SOUND)(
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // Removing a key is invalid only if a multi-step transaction refers to it. In 'migration', that is every key.
+      // A key cannot be removed while a multi-step transaction uses it. The 'migration' scenario uses every key.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);
@@ -217,7 +217,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
     ['south', 2],
     ['north', 4],
   ]);
-  // The user selects a cut's links one at a time, so an intermediate selection may partition nothing.
+  // The user picks the links to cut one at a time, so a partial selection may not partition the network.
   const cutting = (before: Scenario, fibres: string[]) =>
     syncCutSides(before, withValue(before, ['cuts', 0, 'fibres'], fibres));
   const one = cutting(mumbai, ['harbour']);
@@ -228,7 +228,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
     [null, 1],
     [null, 4],
   ]);
-  // Without edits, `syncCutSides` must keep each partition's declared sides, even if they do not match the topology.
+  // `syncCutSides` must leave an unedited scenario unchanged.
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 

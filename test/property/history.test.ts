@@ -104,7 +104,7 @@ test('each operation outcome maps to the right checker event', () => {
     version: id,
     seen: 7,
   });
-  // A declined update is a read of the version it saw; a declined CAS is a failure.
+  // The checker treats a declined update as a successful read, and a declined CAS as a failure.
   expect(end(PAY, { outcome: 'declined', seen, answeredBy: [] })).toMatchObject({
     type: 'ok',
     f: 'read',

@@ -41,7 +41,7 @@ test('messages sent after a lost one wait behind it, and trigger a fast retransm
   expect(lost.slice(1)).toEqual([
     // The message from 1 to 0 is not held up by the loss, because each direction is a separate connection.
     '6000 0 gets m5000 from 1',
-    // The first message was lost. The sender notices at 7000 µs, a round trip after the second, and resends it.
+    // The sender detects the loss of m1000 at 7000 µs, one round trip after sending m5000, and retransmits.
     '8000 1 gets m1000 from 0',
     '8000 1 gets m5000 from 0',
     '8000 1 gets m5500 from 0',
@@ -65,7 +65,7 @@ test('two lost messages are both retransmitted and delivered in order', () => {
   ]);
 });
 
-test('a retransmission that hits a cut link is dropped, releasing the messages behind it', () => {
+test('a retransmission is dropped at a cut link, and the messages that were waiting for it are delivered', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), cut(6500, 0), heal(300_000, 0)];
   expect(eventLines({ acts, interventions }).slice(-4)).toEqual([
@@ -101,7 +101,7 @@ test('a crashed sender does not retransmit, even after a restart', () => {
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 
-test('when a receiver crashes, its buffered out-of-order message is dropped, but an earlier lost message is still resent', () => {
+test('a receiver’s crash drops its buffered out-of-order message, but the sender still resends the earlier lost one', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), crash(6500, 1), restart(6600, 1)];
   const seen = eventLines({ acts, interventions });

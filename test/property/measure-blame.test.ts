@@ -66,7 +66,10 @@ test('without clock skew or an injected bug, no violation is attributed to eithe
   expect(violations).toBeGreaterThan(RUNS);
 }, 600_000);
 
-/** An AP run with `n` replicas per key and no read repair. From `at`, `host` is down for the whole 3 s `hintWindow`. */
+/**
+ * An AP run with `n` replicas per key and no read repair, in which `host` crashes at `at`. It stays down for 3 s, the
+ * length of the hint window.
+ */
 function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
     { path: 'services.main.dynamo.n', value: n },
@@ -86,16 +89,16 @@ test('when only a fallback replica stored a lost write, the loss is blamed on a 
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('when a read misses a write stored as a hint, the cause is the crash of the key’s owner, not clock skew', () => {
+test('missing a write that is stored as a hint is blamed on the crashed replica, not on clock skew', () => {
   const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
-  // The crash of replica 3, which owns the key, is the cause: it is why a fallback replica held the write.
+  // Replica 3 owns the key. Because it crashed, the write was stored on a fallback replica.
   expect(found).toMatchObject({ kind: 'order', cause: { kind: 'crash', replica: 3 } });
   const [seen, missed] = found!.versions.map((version) => simulation.operation(version)!);
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);
 });
 
-test('when a write is rejected on arrival, it is reported as replaced by the concurrent write that beat it', () => {
+test('a write discarded on arrival is reported as replaced by the winning concurrent write', () => {
   const simulation = simulated(oneCrash(2, 1, 'andheri', 24_884_552), 29 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 28_344_940);
   expect(lost).toMatchObject({ data: 19_955, cause: 'concurrent-lww' });

@@ -93,7 +93,8 @@ test('under random faults, the metrics match values recomputed from the history 
     expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
     for (const { cause } of measures.violations) {
       if (cause.kind !== 'cut') continue;
-      // A violation caused by a cut must name the link that dropped a message, or else the separating cut links.
+      // If a cut caused the violation, the cause must name the link that dropped the message. With no such message, it
+      // names the links of the partition.
       const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
       expect(named.length).toBeGreaterThan(0);
       for (const fibre of named) expect(fibres[fibre]).toBeDefined();
@@ -162,7 +163,7 @@ test('after a heal, every acknowledged payment is either an ancestor of the fina
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // A payment that is not an ancestor must be listed as lost, and a lost one must not count in the balance.
+        // Every payment that is not an ancestor must be reported as lost. No lost payment may count in the balance.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

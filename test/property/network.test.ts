@@ -108,7 +108,7 @@ test('a message survives if the link heals before it reaches the cut', () => {
     m100: '2100 delivered over 0 1',
   });
   expect(fates(line([100], [cut(50, 0), heal(601, 0)]))).toEqual({ m100: '600 cut on 0 at 500' });
-  // With two cuts on the route and one healed, the message is dropped at the other.
+  // Healing one of two cuts on the route is not enough: the message is dropped at the remaining cut.
   expect(fates(line([100], [cut(50, 0), cut(60, 1), heal(70, 0)]))).toEqual({
     m100: '1600 cut on 1 at 500',
   });

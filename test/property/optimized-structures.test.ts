@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'if the writes’ timestamps become known %s a read, the session check of that read gives the verdict %s',
+  'read-your-writes check: write timestamps that become known %s the read give the verdict %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -100,7 +100,7 @@ test('`operationAt` returns an operation’s state as it was at an earlier point
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the deduplication table remembers each client’s 16 highest operation ids, and keeps the first version added for each', () => {
+test('the deduplication table keeps the first version written by each of a client’s 16 highest-numbered operations', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
   forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {

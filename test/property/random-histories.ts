@@ -81,7 +81,7 @@ interface Shape {
   readonly operations?: number;
   /** The percentage of operations answered from a random earlier state, which may make the history non-linearizable. */
   readonly lies?: number;
-  /** How many in 16 operations end with an unknown outcome. */
+  /** The chance, in sixteenths, that an operation ends with an unknown outcome. */
   readonly losses?: number;
   readonly asks?: Asks;
 }

@@ -28,8 +28,8 @@ function after({ type, steps }: RecordedTransaction, state: State): State | null
 }
 
 /**
- * True if the transactions in `left` can be ordered so that every read is explained. With `isSnapshot`, a transaction
- * may read an earlier state, provided that no key it writes has changed since.
+ * True if some order of the transactions in `left` explains every read. With `isSnapshot`, a transaction may read from
+ * an older state if the keys that it writes have not changed since.
  */
 function hasOrder(
   left: readonly RecordedTransaction[],
@@ -129,7 +129,7 @@ test('a serializable history stays serializable when shuffled and checked withou
 });
 
 test.each(JUDGED_MODELS)(
-  '%s: when old keys keep being replaced by new ones, the number of search steps grows linearly with the history @prove',
+  '%s: the number of search steps grows linearly with history length when keys are short-lived @prove',
   (model) => {
     const [few, many] = [2000, 20_000].map((events) => {
       const history = historyOf(model, {

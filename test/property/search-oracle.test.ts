@@ -16,7 +16,7 @@ import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
 
-/** Random histories per model. Over all models, that makes 7,000 in the full test run (PROVE) and 700 otherwise. */
+/** Number of random histories per model. The total is 7,000 if `PROVE` is set, and 700 otherwise. */
 const RUNS = process.env['PROVE'] ? 500 : 50;
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
 const shapes = fc.record({
@@ -25,7 +25,7 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/** Regression input for a history with two violations. Only an indirect order of operations reveals the first. */
+/** Regression case: a history with two violations, the first of which shows only through transitive ordering. */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -110,7 +110,8 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
-        // Minimality: removing any one operation, and those that may have read from it, leaves it linearizable.
+        // The witness is minimal: without `member` and the operations that may have read from it, the rest is
+        // linearizable.
         const rest = part.without([member]);
         expect(rest.members).not.toContain(member);
         expect(isExplained(alone(history, rest.operations))).toBe(true);

@@ -278,7 +278,7 @@ describe('links from earlier releases', () => {
   const folder = new URL('../links/', import.meta.url);
   const names = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
-  test('there are at least two fixture files of such earlier links', () =>
+  test('at least two links from earlier releases are kept as fixtures', () =>
     expect(names.length).toBeGreaterThanOrEqual(2));
 
   test.each(names)('%s still decodes to its recorded content', (name) => {
@@ -292,7 +292,7 @@ describe('links from earlier releases', () => {
 
 describe('decoding a corrupt link never throws', () => {
   const wrap = (json: string): string => `1.${toBase64Url(deflateSync(Buffer.from(json)))}`;
-  /** A share link with a small valid run, and with `json` put unchecked into its `branches` or `compare` field. */
+  /** Builds a share link that is valid except that its `branches` or `compare` field holds the raw `json`. */
   const other = (part: 'branches' | 'compare', json: string): string =>
     wrap(`[0,1,0,1,[5,1,0,0],0,1,0,0,${part === 'compare' ? `0,${json}` : json}]`);
   const COMPARED_SETTING = 'compare.0.services.main.red';

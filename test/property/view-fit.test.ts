@@ -130,7 +130,7 @@ describe.each(VIEWPORTS)(
         },
       );
 
-      test('a link inside a city is still cut if the drag crosses no other link', () => {
+      test('dragging across a link inside a city cuts that link if the drag crosses no other', () => {
         const marks = [{ fibre: 'delhi-1-link', where: 500 }];
         expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
       });

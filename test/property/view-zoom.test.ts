@@ -195,7 +195,10 @@ describe('dragging across a zoomed map to cut links', () => {
     });
   });
 
-  /** Avoid repeated or collinear corners: the crossings of a line that doubles back depend on rounding. */
+  /**
+   * A random polyline with no repeated or collinear corners. If a line doubled back, its crossings would depend on
+   * rounding.
+   */
   const crooked = fc
     .uniqueArray(fc.tuple(fc.nat(199), fc.nat(199)), {
       minLength: 2,

@@ -205,9 +205,9 @@ test('when there are several cycles, the explanation uses the one through the gi
   // Operation 9 is in no cycle: fall back to the cycle with the stale read.
   expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
   expect(contradictionOf([past, old], 0)).toBeNull();
-  // Operation 7 leads into a cycle but is not on one, so it gets the same fallback as 9, which has no edges.
+  // Operation 7 has an edge into a cycle but is not part of it. It is treated like operation 9, which has no edges.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
-  // This cycle has two overwrite edges in a row, `old` and then `older`. The explanation must start with `old`.
+  // When a cycle has two consecutive overwrite edges, the explanation must start with the first one, `old`.
   const older = step(2, 0, 'overwrite');
   expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
 });

@@ -15,7 +15,10 @@ interface Open {
   saw: VersionId | null;
 }
 
-/** A replicated store's history, with `numbers` as random choices. `lies` % of its answers are a random version. */
+/**
+ * Simulates a replicated store and returns its history. `numbers` supplies the random choices, and `lies` is the
+ * percentage of replies that return a random version.
+ */
 export function storeHistory(
   numbers: readonly number[],
   { clients = 3, copies = 2, operations = 10, lies = 3 } = {},

@@ -101,8 +101,8 @@ describe.each([
 
 describe('a history that is not sequentially consistent, although no single dependency cycle proves it', () => {
   /**
-   * Builds client sessions that violate sequential consistency if the key "x" is set to the value `x` before it is set
-   * to `3 - x`. The argument `x` is 1 or 2.
+   * Builds sessions that are sequentially consistent only if the two writes to key "x" come in one order. The argument
+   * `x` (1 or 2) is the value that must be written last.
    */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,
@@ -151,7 +151,7 @@ describe('a history that is not sequentially consistent, although no single depe
   });
 });
 
-test('the verdict is unknown if a read’s writer is ambiguous: its value was written twice, or is a null that was also written', () => {
+test('the verdict is unknown if a read’s value has two possible sources: two writes, or a write and the initial null', () => {
   const undecided = { verdict: 'unknown', why: 'undecided', proof: null };
   for (const value of [1, null]) {
     const [write, read] = (['write', 'read'] as const).map((f): TransactionAccess => ({

@@ -200,7 +200,7 @@ test('when a client runs out of retries or time, the operation’s outcome is it
   expect(once.requests.length).toBe(1);
 });
 
-test('a request cannot be reported as failed while an earlier attempt is unanswered', () => {
+test('a request’s outcome is `unknown`, not `failed`, if any of its attempts got no reply', () => {
   const act = { kind: 'check', key: 'wallet' };
   const client = { ...CLIENT, deadline: 500_000, retries: 2, retryAfter: 100_000 };
   const silent = new ClientHarness([client], () => null);

@@ -242,7 +242,7 @@ test.each([
   [248, false],
   [236, false],
 ])(
-  'on a phone map %i px high, each partition label is on its own side (both sides available: %s)',
+  'on a phone map %i px high, each partition label lies on the side that it names (both sides available: %s)',
   (height, alone) => {
     const texts = Object.entries(NAMES['English'] ?? {}).map(([host, [name, shortName]]) => ({
       host,
@@ -296,7 +296,7 @@ test.each(
     [389, 434, 474, 483, 533, 578].map((height) => [language, height] as const),
   ),
 )(
-  'in the language %s, on a phone map %i px high, the label of the partition’s South side is below the North side’s',
+  'in %s, on a phone map %i px high, the partition label “South” is below the label “North”',
   (language, height) => {
     const texts = Object.entries(NAMES[language] ?? {}).map(([host, [name, shortName]]) => ({
       host,

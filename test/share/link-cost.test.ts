@@ -1,4 +1,7 @@
-/** Tests that a link with many runs of one long scenario is cheap. Timings vary, so it counts validation calls. */
+/**
+ * Tests that a link with many runs of one long scenario is cheap to decode. Counts validation calls, since timings
+ * vary.
+ */
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
@@ -80,8 +83,8 @@ test('decoding a link that holds 18 extra runs of a scenario needs no more valid
 
 test('re-encoding a link and listing its branches serialize each scenario object at most once', () => {
   const { run, ...link } = decoded(longLink('again', true));
-  // Copy the objects as the workers' messages would: the main run and its branches arrive in one clone, and each
-  // side-by-side run in its own.
+  // Mimic `postMessage` from the workers: the main run and its branches are cloned together, and each compared run
+  // separately.
   const held = structuredClone({ run, branches: link.branches });
   const compare = link.compare.map((other) => structuredClone(other));
   const again = { ...link, ...held, compare };

@@ -141,7 +141,10 @@ test('Raft: crashes lose no acknowledged write, and no replica votes twice in a 
   expect(votes).toBeGreaterThan(RUNS * 20);
 });
 
-/** Finds lost writes without the engine's metrics: acknowledged writes newer than what any replica holds for the key. */
+/**
+ * Finds lost writes independently of the engine's metrics. An acknowledged write is lost if it is newer than every
+ * replica's version of the key.
+ */
 function missing(simulation: Simulation): number[] {
   return KEYS.flatMap((key) => {
     const held = simulation.replicas.map(({ slot }) => simulation.held(slot, key)!.id);

@@ -1,4 +1,7 @@
-/** After random faults heal, Dynamo replicas must agree and hold no hints. Runs without the kernel. */
+/**
+ * Tests the Dynamo protocol alone, without the simulation kernel. After random faults heal, the replicas must agree and
+ * hold no hints.
+ */
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
 import { INITIAL } from '../../src/engine/model.ts';
@@ -60,7 +63,10 @@ function survivors(nodes: Cluster, key: string): number[] {
   return [...new Set(ids)].filter((id) => id !== INITIAL);
 }
 
-/** Returns the id of the newest version of `key` in any journal, if any. It must survive, even if unacknowledged. */
+/**
+ * Returns the id of the newest version of `key` on any disk, or []. That version must survive even if it was never
+ * acknowledged.
+ */
 function newestOnDisk(nodes: Cluster, key: string): number[] {
   const newest = nodes.journals
     .flat()

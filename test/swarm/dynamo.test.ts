@@ -18,7 +18,7 @@ test.each<{ means: string; knobs: Knobs }>([
   { means: 'hints and anti-entropy', knobs: { dynamo: {}, crashes: true } },
   {
     means: 'anti-entropy alone',
-    // Each anti-entropy round syncs with one peer and may be lost, so converging in time takes four rounds a second.
+    // Run four rounds a second to converge in time: each round syncs with only one peer and may be lost.
     knobs: { dynamo: { hintedHandoff: false, antiEntropyInterval: 250_000 }, crashes: true },
   },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.

@@ -17,7 +17,7 @@ import { RaftInvariants, observeRaft } from '../../src/engine/swarm/raft/invaria
 
 const PROVE = Boolean(process.env['PROVE']);
 const SEEDS = Array.from({ length: PROVE ? 1000 : 12 }, (_, at) => at + 1);
-/** The seeds for tests of injected bugs and unsafe settings. Each such test must find a failure with at least one. */
+/** Seeds for tests that inject a bug or an unsafe setting. At least one seed must expose each problem. */
 const FEW = SEEDS.slice(0, 12);
 const TIMEOUT = PROVE ? 900_000 : 60_000;
 const MS = 1000;
@@ -156,7 +156,7 @@ describe('random Raft runs with log shipping and forced takeovers', () => {
     TIMEOUT,
   );
 
-  test('Raft’s safety invariants are not checked in these runs, but are checked if there are only planned leadership transfers', () => {
+  test('Raft’s safety invariants are checked in runs with planned leadership transfers, but not with forced takeovers', () => {
     expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
     const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
     expect(promises.map(({ name }) => name)).toContain('leader-completeness');

@@ -28,7 +28,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'without client retries, random runs detect the bug %s only if they also inject faults into individual messages @prove',
+  'without client retries, random runs find the bug %s only when faults target individual messages @prove',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

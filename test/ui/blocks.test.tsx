@@ -36,7 +36,7 @@ it('the blockchain view shows each side of a partition as a separate fork from t
   }
 });
 
-it('after a partition heals, the losing fork is briefly shown as discarded, and only its payer’s balance is marked stale @prove', () => {
+it('after a partition heals, the losing fork is briefly shown as discarded, and only clients who paid on it are marked stale @prove', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
@@ -104,7 +104,7 @@ it('the UI shows block heights, votes and undone payments, and the inspector sho
   });
 });
 
-it('a payment on a losing blockchain fork is shown as undone, but a replay under BFT keeps it and violates nothing @prove', async () => {
+it('a payment on a losing blockchain fork is shown as undone, but survives when the run is replayed under BFT @prove', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const isAt = (seconds: number): void =>

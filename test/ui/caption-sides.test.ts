@@ -111,7 +111,7 @@ test.each([en, hiLatn, hi])(
   },
 );
 
-test('the map labels a host without a replica “no replica” and omits it from its city’s summary', () => {
+test('on the map, a host that has no replica is labelled “no replica” and is left out of its city’s summary', () => {
   const { state } = pageOf(india, []);
   const keepers = ['mumbai-2', 'mumbai-3', 'delhi-1', 'delhi-2'];
   const replicas = india.services['main']!.hosts.map((_, i) => ({

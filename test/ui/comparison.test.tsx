@@ -23,7 +23,7 @@ async function openComparison(house: RenderedApp): Promise<void> {
   click(house.words.bar.beside);
   await screen.findByRole('region', { name: says.title });
   house.settle();
-  // No deliberate bug was injected, so the banner that says that the protocol is correct again must not appear.
+  // The "protocol is correct again" banner must not appear, because no bug was ever injected.
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
 
@@ -77,7 +77,7 @@ test('a comparison during a partition shows which mode is available, which is li
   }
 });
 
-test('when a compared run is linearizable but has lost writes, the side-by-side view says that no response reveals them @prove', async () => {
+test('for a linearizable run with lost writes, the comparison view explains that no reply revealed the loss @prove', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
   house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);

@@ -71,7 +71,7 @@ it('clicking an overdraft on the scoreboard opens a list of the payments that ca
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('the dashboard reports a wallet as overdrawn once its replicas have merged, but never does so under CP @prove', async () => {
+it('the dashboard reports an overdrawn wallet after its replicas merge, but not when the run is switched to CP @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -136,7 +136,7 @@ it('the Reconciliation panel accounts for the difference between payments and ba
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('the UPI case study skips the linearizability check and reports money created: ₹0, or ₹300 with “Refund on timeout” @prove', async () => {
+it('the UPI case study does not check linearizability, and shows that “Refund on timeout” creates ₹300 instead of ₹0 @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -166,7 +166,7 @@ it('the UPI case study skips the linearizability check and reports money created
   });
 });
 
-it('the values of a case study’s setting can be selected and compared side by side @prove', async () => {
+it('the user can change a case study’s setting and compare its options side by side @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   await user.click(get.button('Settings'));

@@ -1,4 +1,4 @@
-/** Checks the dashboard's figures against `simulate --json`, and its dashed lines against the run in the other mode. */
+/** Checks that the dashboard matches `simulate --json`, and that its dashed lines show the same run in the other mode. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
@@ -174,7 +174,7 @@ test('after a crash, the status text shows the outage at once, but the availabil
   expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
 });
 
-test('when the log is replicated in batches, the dashboard shows “Local reads may be stale” instead of another mode’s result @prove', async () => {
+test('when Raft serves reads locally, the dashboard shows “Local reads may be stale” instead of another mode’s result @prove', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();

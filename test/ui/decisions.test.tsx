@@ -152,7 +152,7 @@ it('the strategy comparison grid is measured cell by cell, and can be stopped an
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('in the table that compares strategies, a cell’s target value can come from a metric that the table does not show @prove', async () => {
+it('the strategy comparison table can check a cell against a metric that the table does not show @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -193,7 +193,7 @@ it('the editor can add a predefined partition (a named cut), rename it, change i
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('a duplicate name is kept in the input field but not applied; it is applied once the other item gives it up @prove', async () => {
+it('a rename to a name that is already taken stays pending, and is applied once the name is free @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');

@@ -196,7 +196,7 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // No React error: two partition sides with the same landmass and fill pattern must still get distinct keys.
+  // React must not warn of duplicate keys, even if two partition sides share a landmass and fill pattern.
   expect(errors).not.toHaveBeenCalled();
 });
 
@@ -219,7 +219,7 @@ it('the UI shows each city’s net change to a wallet that merges concurrent pay
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view draws all planned steps, and draws a compensation that was lost below the step that it should undo @prove', async () => {
+it('the saga view draws all planned steps, with a lost compensation below the step that it should undo @prove', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

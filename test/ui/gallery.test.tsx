@@ -86,7 +86,7 @@ it('a case study offers one demo at a time, and each demo ends with a link to th
   expect(house.state().panel).toBe('systems');
 });
 
-it('in the trains case study, the demo with the id `wait` reports how many reads the minority side left unanswered @prove', async () => {
+it('the trains case study’s `wait` demo reports how many reads went unanswered on the minority side @prove', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
@@ -205,7 +205,7 @@ it('in the seats demo, three buyers each succeed in buying the same 90 seats, an
   expect(caption()).toMatch(/^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });
 
-it('a client’s Pay button defaults to the payee that the demo has just paid @prove', async () => {
+it('after a demo, a client’s Pay button defaults to the payee used in that demo @prove', async () => {
   const house = await opened('upi');
   await show(house, 'returned');
   await find.button('Divya: Pay Meera ₹300');
@@ -221,7 +221,7 @@ it('the delivery view shows how far the position lags and jumps back, and shows 
     .exec((await closeUp()).textContent)!
     .map(Number);
   expect(caption()).toMatch(new RegExp(`jumped ${back}\\sm back`));
-  // The lag (`behind`, in metres) at the rider's speed of 6.94 m/s must match the displayed age, in whole seconds.
+  // The distance behind (m) divided by the rider's speed (6.94 m/s) must match the displayed age (s).
   expect(Math.abs(behind! / 6.94 - age!)).toBeLessThan(1.1);
   expect(phone()).toHaveTextContent(`${age} s old`);
   await show(house, 'refuse');

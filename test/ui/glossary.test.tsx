@@ -85,7 +85,7 @@ describe('the glossary panel', () => {
     },
   );
 
-  it('gives each entry a name that term detection maps back to that entry', () => {
+  it('auto-linking recognises each entry’s name, except “term” and “log”', () => {
     const odd = GLOSSARY_TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
     // Auto-linking deliberately ignores the bare words "term" and "log", because they are also everyday words.
     expect(odd).toEqual(['term', 'log']);

@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('until the user leaves the lesson, their interventions are blocked with a notice @prove', async () => {
+  it('the user’s interventions are blocked with a notice until the user leaves the lesson @prove', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));

@@ -242,7 +242,7 @@ test.each([
   ],
   [{}, undefined],
 ])(
-  'with run options %j, the map has a note that it shows just one wallet if and only if the run has several',
+  'with run options %j, the note that the map shows just one wallet appears only if the run has several',
   async (run, note) => {
     await show(appAt('cp', run, 0));
     expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);

@@ -47,7 +47,7 @@ describe('showing the moment of a violation', () => {
     expect(state().run).toBe(run);
   });
 
-  it('the view of the violation closes once playback is back at the time from which the user jumped to it @prove', async () => {
+  it('the view closes when playback reaches the time that the user jumped back from @prove', async () => {
     const { state, until, left } = await shown();
     click('Play');
     until(({ playhead }) => playhead > state().moment!.at);
@@ -57,9 +57,9 @@ describe('showing the moment of a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('if the user intervenes at the moment being shown, which starts a new branch, the view of that moment closes @prove', async () => {
+  it('intervening while a past violation is shown closes the view of that violation @prove', async () => {
     const { state, until } = await shown();
-    // Intervening in the past starts a branch, so there is no position to return to.
+    // intervening while the moment of a violation is shown closes that view
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);
     until(({ moment }) => moment === null);

@@ -128,7 +128,7 @@ describe('the guided intro', () => {
 });
 
 describe('the guided intro’s questions that ask the user to predict an outcome', () => {
-  it('each question is offered during playback, and the user’s answer is then compared with the run’s outcome @prove', async () => {
+  it('the user can answer each question during playback, and is then shown the actual outcome @prove', async () => {
     const house = await renderApp({});
     const goOn = (to: OpeningStepId): void => {
       while (house.state().openingStep !== to) {

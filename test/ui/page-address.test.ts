@@ -22,7 +22,7 @@ test.each([
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
 ])(
-  'the page URL %s is shared unchanged, and its `reach` (which warns if others cannot open it) is %s',
+  'the page URL %s is shared unchanged, and its reachability warning is %s',
   async (url, reach) => {
     expect(await findPageAddress(url)).toEqual({ url, reach });
     expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);

@@ -20,7 +20,7 @@ describe('the panel registry', () => {
   });
 });
 
-it('opening a non-modal panel immediately makes the side column behind it inert', async () => {
+it('the side column becomes inert as soon as a non-modal panel covers it', async () => {
   const house = await renderApp({ free: true });
   const { openPanel } = house.actions;
   const column = (): HTMLElement =>
@@ -28,7 +28,7 @@ it('opening a non-modal panel immediately makes the side column behind it inert'
   expect(column()).not.toHaveAttribute('inert');
   act(() => openPanel('time'));
   expect(column()).toHaveAttribute('inert');
-  // The laboratory's chunk is still loading, so no panel covers the column yet.
+  // A lazy-loaded panel, such as the laboratory, does not make the column inert while it is still loading.
   act(() => openPanel('laboratory'));
   expect(column()).not.toHaveAttribute('inert');
 });

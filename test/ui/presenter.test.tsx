@@ -106,7 +106,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 
-  it('closes an open panel on the next press once the panel is scrolled to its end @prove', async () => {
+  it('the “next” key closes an open panel that cannot scroll any further @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     click('More');
@@ -196,7 +196,7 @@ it('presenter view advances with the Next button and exits on browser Back @prov
     history.replaceState({}, '');
     fireEvent(window, new PopStateEvent('popstate'));
   };
-  // Twice, because the first popstate may only complete a Back that an earlier test left pending.
+  // Go back twice, because a Back left pending by an earlier test may consume the first popstate event.
   back();
   back();
   expect(screen.queryByRole('button', { name: 'Leave room view' })).toBeNull();

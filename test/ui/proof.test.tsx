@@ -120,7 +120,7 @@ describe('the proof diagram of a run', () => {
   });
 });
 
-/** The operations on the violation's key up to the violation. `told` replaces the record that has the same id. */
+/** The history of the violation's key, cut off at the violation. `told` replaces the operation with the same id. */
 function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: OperationRecord) {
   const history = simulation.history
     .filter(({ op, invokedIndex }) => op.key === key && invokedIndex <= at)
@@ -130,7 +130,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
   return runHistories({ scenario, run, history })[0]!;
 }
 
-it('when the wrong reply in a violation is replaced by the one that its proof suggests, the history becomes linearizable @prove', () => {
+it('replacing a violation’s wrong reply with the suggested reply makes the history linearizable @prove', () => {
   let fine = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed });

@@ -58,7 +58,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` caches per list, so later violations get a copy and leave the first violation's cache intact.
+        // `witnessesOf` caches one violation per list. Check the others on a copy, so that the first violation stays
+        // cached.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;

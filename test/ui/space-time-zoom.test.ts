@@ -32,7 +32,7 @@ describe('zooming into the space-time diagram', () => {
   });
 });
 
-test('zooming out never extends past the latest time played', () => {
+test('zooming out as far as the latest time played makes the diagram follow playback', () => {
   expect(zoomDiagramWindow(diagramState(5_000_000, 5_000_000, null), 0.5, LAST).end).toBe(
     5_500_000,
   );

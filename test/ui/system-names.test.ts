@@ -27,7 +27,7 @@ it('a case study’s text can rename its places, links and clients', async () =>
 });
 
 it.each(['en', 'hi-Latn', 'hi'] as const)(
-  'a case study’s text can give its displayed value a unit, such as cricket “runs”, in %s',
+  'in the language %s, a case study can define the unit of its values, such as runs in cricket',
   async (language) => {
     const terms = { value: '# run|# runs', write: 'Score #', read: 'Refresh' };
     const words = await wordsAbout(await loadWords(language), language, 'board', false, terms);

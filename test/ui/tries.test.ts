@@ -107,7 +107,7 @@ it('the Paytm demo with background clients shows a wallet that two cities overdr
 describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
-  // The time of a demo's last step. Demos are sorted by it, because only the shortest is tested unless PROVE is set.
+  // Sort the demos by length, because only the shortest is tested unless PROVE is set.
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
   it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(

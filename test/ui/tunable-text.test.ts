@@ -84,7 +84,7 @@ describe('the quorum panel’s text on what each side of a partition can do', ()
     expect((await panelText(threeOfFive, {})).cuts.join(' ')).not.toContain('fallback');
   });
 
-  it('lists the sites on one side of a partition separately if their regions differ in what they can do', async () => {
+  it('describes each region separately if regions on the same side of a partition differ in read or write availability', async () => {
     const { cuts } = await panelText(regions, { read: 'LOCAL_ONE', write: 'LOCAL_QUORUM' });
     // The cut leaves one northern host without a LOCAL_QUORUM; the rest of its region still has one.
     expect(cuts[1]).toBe(

@@ -130,8 +130,8 @@ describe('the stated cause of a stale read', () => {
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
       'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
-    // This scenario does define named cuts. Two of the three cut links form one, and that cut alone explains the stale
-    // read, so the sentence names only those two links.
+    // For contrast, use the default scenario. It has a named partition that alone explains the stale read, so only that
+    // partition's two links are listed.
     expect(only({ interventions }, 3000)[1]).toBe(
       'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
@@ -180,7 +180,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('cites an earlier read that saw the missed payment, if that payment was never acknowledged', () => {
+  test('if a read misses an unacknowledged payment, the explanation cites an earlier read that saw the payment', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),

@@ -30,6 +30,6 @@ test('under bounded staleness, a failed read does not update the as-of time of a
   expect(dark).toMatchObject({ asOf: during!.asOf, last: { outcome: 'failed', why: 'too-old' } });
 });
 
-test('without bounded staleness, the value that a client shows has no time at which it was known to be fresh', () => {
+test('without bounded staleness, a client’s displayed value has no as-of time', () => {
   for (const phone of phonesUnder('guess')) expect(phone).not.toHaveProperty('asOf');
 });

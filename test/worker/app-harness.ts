@@ -45,7 +45,7 @@ export interface AppHarnessOptions {
   readonly languages?: readonly string[];
   readonly embedded?: boolean;
   readonly frameMs?: number;
-  /** Device capabilities. If omitted, no other mode is simulated in advance. */
+  /** Device capabilities. If omitted, the app does not simulate other consistency modes in the background. */
   readonly device?: AppPorts['device'];
   /** Replaces the lazy-loaded features, to simulate slow loading. */
   readonly workshop?: AppPorts['workshop'];
@@ -150,7 +150,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     tick(elapsedMs);
     frames++;
     while (late[0] && late[0].frame <= frames) mail.push(late.shift()!.deliver);
-    // Deliver the queued worker messages. As in a browser, requests that they trigger go out only in the next frame.
+    // Deliver the queued worker messages. As in a browser, any follow-up request waits for the next frame.
     for (let i = 0; i < mailsPerFrame && mail.length > 0; i++) mail.shift()?.();
   };
   const until = (done: (state: State) => boolean, screenMs = 60_000): number => {

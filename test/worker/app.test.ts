@@ -22,7 +22,7 @@ function afterCrisis(): AppHarness {
 
 describe('interventions in free play', () => {
   test.each([1, 2, 3])(
-    'a cut made %i frames after two queued cuts is applied after them',
+    'cuts are applied in order when a third is made %i frames after the first two',
     (frames) => {
       const harness = freePlay();
       const { actions } = harness.app;
@@ -118,7 +118,7 @@ describe('interventions in free play', () => {
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('when a cut only reroutes traffic, the notice names the detour and the one link that would complete a partition', () => {
+  test('when a cut only reroutes traffic, the notice names the detour and the last link to cut for a partition', () => {
     const harness = freePlay();
     harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
     harness.until((state) => state.notice !== null);
@@ -246,7 +246,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     expect(receiver.state().replaying).toBeNull();
   });
 
-  test('warns if a link’s hash differs or its engine revision is different', () => {
+  test('warns if the trace hash or engine revision in a link does not match the receiver’s', () => {
     const sender = afterCrisis();
     const link = linkOf(sender);
     const noticeFor = (changed: typeof link): unknown => {
@@ -278,7 +278,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     }
   });
 
-  test('the app can open a scenario file and a saved run file', () => {
+  test('restores a run from a scenario file or from a saved run file', () => {
     const harness = freePlay();
     const { scenario } = harness.state();
     harness.app.actions.play(false);

@@ -41,7 +41,7 @@ vi.mock('../../src/store/app/create-app.ts', () => ({
 
 let entries: { state: unknown; url: string }[] = [];
 let at = 0;
-/** The steps of pending `history.go` calls. They are queued because browsers perform them asynchronously. */
+/** The arguments of pending `history.go` calls. The calls are queued because browsers run them asynchronously. */
 let pendingSteps: number[] = [];
 const show = history.replaceState.bind(history);
 const keep = () => {
@@ -274,7 +274,7 @@ test('with presenter view and a comparison both open, Back closes only the one o
   enterOverlay('beside', { close: close.beside });
   go(-1);
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
-  // Following a share link must not close the comparison (`close.beside`), as the link says which runs to compare.
+  // Following a share link must not close the comparison: the link itself decides which runs are compared.
   enterOverlay('beside', { close: close.beside });
   follow('link');
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);

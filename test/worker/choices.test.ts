@@ -91,7 +91,7 @@ it('a case study’s slider shows no selected position if the run’s settings m
 });
 
 it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
-  'in the case study %s, a control’s options can be chosen in any order, and the other controls do not change @prove',
+  'in the case study %s, choosing an option in one control never changes the other controls @prove',
   (_, record) => {
     for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
       const view = { service, key };
@@ -154,7 +154,7 @@ it.each([
   ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
 ])(
-  'when the case study %s is copied under a new name with its strategy %s built in, the copy gets the same UI controls @prove',
+  'a renamed copy of the case study %s, with the strategy %s applied, has the same UI controls as the original @prove',
   (name, strategy, expected) => {
     const original = recordOf(name).scenario;
     const written = writtenScenario(runOf(recordOf(name), { strategy }));

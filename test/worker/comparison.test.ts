@@ -241,7 +241,7 @@ describe('an intervention that one compared run would refuse', () => {
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('the intervention is still applied if a second one is made before the compared runs’ workers have replied @prove', () => {
+  test('is still applied to the other run if the user acts again before the workers have replied @prove', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);

@@ -19,7 +19,7 @@ function rest(harness: AppHarness): void {
   }
 }
 
-/** A cycle of interventions; each has an effect if the previous ones were applied. */
+/** Interventions to apply in a loop, ordered so that none is a no-op. */
 const INTERVENTIONS: readonly UntimedIntervention[] = [
   { kind: 'pause', host: HOST },
   { kind: 'cut', fibres: ['harbour'] },
@@ -28,7 +28,7 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 const death = fc.record({
-  /** `next` counts the frames before an intervention, and `after` the frames from then until the worker dies. */
+  /** Each round plays `next` frames, may intervene, plays `after` more frames, and then kills or hangs the worker. */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),
@@ -143,7 +143,7 @@ describe('a simulation worker that dies', () => {
     expectGivenUp({}, () => undefined);
   });
 
-  test('is no longer restarted if it keeps dying shortly after a long replay @prove', () => {
+  test('is not restarted again after repeated crashes, even if each restart first survives a long replay @prove', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
     expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
   });

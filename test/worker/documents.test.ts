@@ -212,7 +212,7 @@ describe('opening a share link made with another revision of the simulation engi
     );
   });
 
-  test('the run is upgraded to the current engine revision, and links shared from it use that revision', () => {
+  test('the run takes on the current engine revision, and so do the links shared from it', () => {
     const harness = opened(violated, newer, null);
     expect(harness.state().run.engineRevision).toBe(ENGINE_REVISION);
     expect(linkOf(harness).run.engineRevision).toBe(ENGINE_REVISION);

@@ -5,7 +5,9 @@ import { ISLAND, ms, runOf } from '../ui/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/** Makes a simulation throw at time `end`, or 500 ms after a payment of ₹13, so that an intervention can trigger it. */
+/**
+ * Makes a simulation throw at time `end`. A test can also make it throw by paying ₹13, which takes effect 500 ms later.
+ */
 function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Simulation {
   let poison = poisonedAt;
   const own: Partial<Simulation> = {
@@ -91,7 +93,7 @@ describe('a run whose simulation throws', () => {
     expect(harness.state().run.seed).not.toBe(BROKEN_SEED);
   });
 
-  test('if the runs loaded in its place also throw, the app reports a crash and stops retrying', () => {
+  test('if the fallback runs also throw, the app reports a crash and stops retrying', () => {
     const harness = openAppHarness({
       createSimulation: () => {
         throw new Error('cannot be made');
@@ -107,7 +109,7 @@ describe('a run that needs the lazy-loaded part of the simulation engine', () =>
   const down = (): Promise<never> => Promise.reject(new Error('the line is down'));
   const strange: Run = runOf({ settings: [{ path: 'crowd.size', value: 3 }] });
 
-  /** Waits for the app to settle, after letting the pending engine import resolve or reject. */
+  /** Lets the pending engine import resolve or reject, then waits for the app to settle. */
   const fetched = async (harness: AppHarness): Promise<void> => {
     harness.frame();
     await new Promise((done) => setTimeout(done));

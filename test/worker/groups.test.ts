@@ -210,8 +210,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // With two of Mumbai's three racks cut off, the third has no local quorum, but the other cities on its side do. So no
-  // single statement describes that side.
+  // Cut off two of Mumbai's three racks. The large side then has a local quorum in the other cities but not in Mumbai,
+  // so no single statement describes it.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
@@ -291,7 +291,8 @@ test('for every consistency level, the predicted availability of a partition sid
             expect(here).not.toContain(false);
           } else if (statement !== 'none') expect(here).not.toContain(true);
         }
-        // 'can-decide' marks the only side that accepts writes, so no other side may have it or 'answers-alone'.
+        // 'can-decide' means that only this side accepts writes, so no other side may be 'can-decide' or
+        // 'answers-alone'.
         const deciding = groups.filter(({ statement }) => statement === 'can-decide');
         const alone = groups.filter(({ statement }) => statement === 'answers-alone');
         expect(deciding.length).toBeLessThan(2);

@@ -53,7 +53,8 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // The history reads nil after a write. Jepsen's register model allows that; the plain `register` model does not.
+    // The history reads nil after a write. Jepsen's model accepted that above, but the `register` model chosen here
+    // rejects it.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });

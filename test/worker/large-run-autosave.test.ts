@@ -44,7 +44,7 @@ function openTab(storage: Storage, tab: Storage) {
 /** A storage capacity too small to hold the saved run. */
 const FULL = 1_000;
 
-test('if storage shared by all tabs is full, the run is saved in the tab’s own storage and the older shared run is cleared', () => {
+test('if shared storage is full, a tab saves its run in per-tab storage and clears the old run from shared storage', () => {
   const [shared, tab] = [storageOf(FULL), storageOf()];
   shared.setItem('cap-local-run', 'an older run');
   openTab(shared, tab).save(7, 5_000_000);

@@ -77,7 +77,7 @@ function opened() {
   return { ...line, hear, said };
 }
 
-describe('the worker lazy-loading the full engine, which adds the protocols and features beyond plain Raft', () => {
+describe('lazy loading of the full engine (everything beyond plain Raft) in the worker', () => {
   test('the full engine is not fetched for a built-in Raft run', () => {
     const { hear, said, fetches } = opened();
     hear(load(1, plain));
@@ -119,13 +119,13 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     expect(said()).toEqual(['intervened 1', 'frame 1']);
   });
 
-  describe('when a Raft-only run gets a mode switch, the full engine is loaded', () => {
+  describe('loading the full engine when a Raft-only run switches mode', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, question: 1, time: at };
     const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
-    test('the worker loads the full engine when it copies a mode switch from a run in the side-by-side view', async () => {
+    test('the full engine is loaded when the mode switch is copied from a side-by-side run', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });
@@ -134,7 +134,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
       expect(said()).toEqual(['loaded 1', 'fetching 1', 'intervened 1', 'frame 1']);
     });
 
-    test('the full engine is loaded when the mode switch is waiting on the run’s redo stack', async () => {
+    test('the full engine is loaded if the run’s redo stack contains a mode switch', async () => {
       const { hear, said, settle } = opened();
       hear({ type: 'load', runId: 1, checkpoint: withRedo });
       await settle('comes');
@@ -143,7 +143,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'intervened 1', 'frame 1']);
     });
 
-    test('the full engine is loaded when a checkpoint continues an already loaded run and contains a mode switch', async () => {
+    test('the full engine is loaded when a loaded run is continued from a checkpoint that contains a mode switch', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
@@ -152,7 +152,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('the full engine is loaded when a checkpoint continues an already loaded run and has a mode switch on its redo stack', async () => {
+    test('the full engine is loaded if a checkpoint for an already loaded run has a mode switch on its redo stack', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });
@@ -181,7 +181,7 @@ describe('the worker lazy-loading the full engine, which adds the protocols and 
     expect(fetches()).toBe(1);
   });
 
-  test('after a failed fetch, reports the failure, handles the queued messages and fetches again for the next run', async () => {
+  test('after a failed download, reports the error, handles the queued messages, and retries when another run needs the engine', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));
@@ -226,7 +226,7 @@ describe('the engine client while its worker is still downloading the full engin
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('the worker gets the longer startup timeout, even if the run that needed the download has since been replaced', async () => {
+  test('the longer startup timeout applies even if the run that triggered the download has been replaced', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));

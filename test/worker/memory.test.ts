@@ -55,7 +55,7 @@ test('after re-simulating the same run, only new operation records are sent to t
 });
 
 test.runIf(process.env['PROVE'])(
-  'the simulation on screen and the one that runs ahead of it share the same operation records in memory',
+  'the displayed simulation shares its operation records with the look-ahead simulation',
   () => {
     let now = 0;
     const host = hostOf(runOf({ mode: 'cp', settings: crowd(200) }), () => now);

@@ -37,7 +37,7 @@ function at(scenario: Scenario, seconds: number, key: string, interventions: Int
   };
 }
 
-test('after concurrent writes in a partition, each writer’s value is stale because it lacks the other’s write', () => {
+test('when two clients write on opposite sides of a partition, each sees a stale value that lacks the other’s write', () => {
   const wrote = at(friends, 9, 'page', [
     { kind: 'cut', at: 2 * SECOND, fibres: APART },
     act(3, 'meera', 'page', 'write', { text: 'sweets. ' }),

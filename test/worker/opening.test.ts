@@ -389,8 +389,7 @@ test(`the guided intro’s claims hold for ${SEEDS} seeds @prove`, () => {
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // `exact` counts the seeds in which the leader is on the northern side of the partition and that side's payment
-  // succeeds. About 60 % are expected; the test requires only 30 %.
+  // In about 60% of seeds, the leader is north of the partition and the payment there succeeds. Require only 30%.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

@@ -46,8 +46,8 @@ function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
 }
 
 /**
- * The dashboard also charts the run under a second `mode`. Asserts over 60 frames that this data matches a separate
- * simulation in that mode, and then that it has reached the playhead.
+ * Asserts that the dashboard's chart data for `mode` matches a separate simulation for 60 frames, and ends up at the
+ * playhead.
  */
 function expectToFollow(harness: AppHarness, mode: Mode): void {
   let checked: State | undefined;
@@ -69,7 +69,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['mumbai', 'tunable', 'cp'],
     ['india', 'cp', 'ap'],
   ])(
-    'in scenario %s and mode %s, the line shows mode %s and matches the charts after switching to that mode @prove',
+    'in scenario %s under %s, the line predicts the metrics shown after a switch to %s @prove',
     (scenario, mode, other) => {
       const harness = open({
         run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
@@ -257,7 +257,7 @@ describe('a run that has to be replayed from the start', () => {
     expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
   }
 
-  test('the charts update five times a second during the replay that follows opening a link or changing mode or settings @prove', () => {
+  test('the charts update five times a second during the replay @prove', () => {
     const harness = openAppHarness({ fragment: fragmentOf({ run: RUN, playhead: FAR }), ...SLOW });
     expectToFill(harness);
     harness.app.actions.setMode('tunable');

@@ -42,7 +42,7 @@ it('the cached run of another strategy is continued when time advances, and rest
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('when a metric reruns the simulation under another strategy, it keeps the run’s settings unless they conflict', () => {
+it('a metric that reruns the simulation under another strategy keeps the settings that do not conflict with that strategy', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];

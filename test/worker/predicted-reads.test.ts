@@ -5,7 +5,10 @@ import type { OperationRecord, Run } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-/** Reads this close to the start or end of the partition are ignored, because they may overlap that moment. */
+/**
+ * Reads this close to the partition's start or end are ignored, because the network may change while they are in
+ * flight.
+ */
 const PATIENCE = SECOND;
 const TURNS = [20, 40].map((at) => at * SECOND);
 
@@ -20,7 +23,7 @@ const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
   TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
 
 test.each(['cut-cp', 'cut-dark'])(
-  'in the run %s, the read results that the map predicts for each replica match the actual replies @prove',
+  'in the run %s, the map correctly predicts whether each read succeeds and how stale it is @prove',
   (name) => {
     const run = runOf(name);
     const over = simulated(run, 60 * SECOND);

@@ -14,7 +14,10 @@ import type { AppHarnessOptions } from './app-harness.ts';
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/** Fake wall-clock ms per clock read. The run then seems slow enough that the app simulates other modes in advance. */
+/**
+ * The fake clock advances by this many ms each time it is read. That makes the run seem slow enough for the app to
+ * prefetch other modes.
+ */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -79,7 +82,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('when the user selects it, the mode is displayed before the URL is updated or the workers get new runs', () => {
+  test('is displayed on selection, before the URL is updated or the workers are sent new runs', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -141,7 +144,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('the prefetched run is never shown without the latest intervention, however late its worker replies @prove', () => {
+  test('a prefetched run always includes the latest intervention when shown, even if its worker is slow @prove', () => {
     // Try several delays, so that one falls while the prefetching worker has yet to apply the intervention.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
@@ -240,7 +243,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       const { app, state, rest, until } = openAtRest({
         createSimulation: (run) => failing(createSimulation(run)),
       });
-      // An open inspector queries the worker on a mode change, so the failure occurs as soon as the mode is chosen.
+      // Make the failure occur on the mode change itself: an open inspector queries the worker at that moment.
       if (when === 'with the press') app.actions.openPanel('inspector');
       rest();
       fails = true;
@@ -265,7 +268,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test.each([0, 100])(
-    'an intervention in the past makes the run be simulated again, and selecting the mode %i frames later shows it correctly',
+    'shows the updated run when the mode is selected %i frames after an intervention in the past',
     (frames) => {
       const harness = openAtRest();
       const { state, rest, choose, begun } = harness;
@@ -372,7 +375,7 @@ describe('conditions that limit the prefetching of other modes', () => {
     [4, 500, 50_000, 1],
     [8, 500, 80_000, 0],
   ])(
-    'with %i cores, %i requests a second and a history of %i operations, %i runs in other modes may be simulated ahead',
+    'with %i cores, %i requests a second and %i recorded operations, the prefetch limit is %i runs',
     (cores, rate, operations, runs) => {
       expect(new PowerBudget({ hardwareConcurrency: cores }).affords(operations, rate)).toBe(runs);
     },

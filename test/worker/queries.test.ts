@@ -88,14 +88,14 @@ test('the search for the next event finds one far in the future, and yields cont
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('when a search for the next event finds none, it simulates the searched time range only once @prove', () => {
+test('a search that finds no next event does not simulate its time range twice @prove', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('in presenter view, the search for the next event stops exactly at its time limit, even while replicas are changing @prove', () => {
+test('the search for the next event never overruns its time limit, even if replicas change just after the limit @prove', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };
@@ -104,7 +104,7 @@ test('in presenter view, the search for the next event stops exactly at its time
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // Confirm that more replicas change just after `end`, so that a search which overran `end` would fail this test.
+  // Check that more replicas change just after `end`. Otherwise this test could not detect a search that runs too far.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

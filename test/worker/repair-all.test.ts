@@ -73,7 +73,7 @@ test('“Repair all” fixes all faults as a single undoable step @prove', () =>
   );
 });
 
-test('“Repair all” covers a fault injected just before it', () => {
+test('“Repair all” also repairs a fault that was injected immediately beforehand', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.intervene({ kind: 'cut', fibres: ['harbour', 'airoli'] });

@@ -20,7 +20,7 @@ import {
   hashAt,
 } from './opening-run.ts';
 
-/** Fake wall-clock ms that pass on each clock read: enough for the run host's time budgets to expire mid-work. */
+/** The fake clock advances this many ms on every read, so that time budgets expire in the middle of work. */
 const NERVOUS_MS = 0.7;
 
 describe('stepping a run frame by frame', () => {
@@ -146,7 +146,7 @@ test('resuming from any simulation snapshot (keyframe) reproduces the same trace
 });
 
 describe('applying a user’s intervention, such as a cut, to a run in the worker', () => {
-  test('an intervention at the furthest time played so far creates no branch, and discards what was simulated ahead', () => {
+  test('an intervention creates no branch if the user has not rewound', () => {
     const host = hostOf(runWith('cp', []));
     host.work(Infinity);
     host.frame(1_200_000, Infinity);
@@ -256,7 +256,7 @@ describe('undoing interventions in the worker', () => {
     );
   });
 
-  test('treats interventions made at the same time in different branches as separate steps', () => {
+  test('two interventions made at the same time in different branches are undone one at a time', () => {
     const host = hostOf(runWith('ap', []));
     const kinds = (): string[] => host.checkpoint.run.interventions.map(({ kind }) => kind);
     const interventions: UntimedIntervention[] = [

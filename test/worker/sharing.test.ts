@@ -88,7 +88,7 @@ describe('opening a shared link', () => {
     expect(opened(link, { ...options, saved }).state().language).toBe('hi-Latn');
   });
 
-  test('marks the run as shared, but not when Back returns to the user’s own run', () => {
+  test('marks the run as shared, and clears the mark when the user goes back to their own run', () => {
     const harness = openAppHarness();
     harness.app.actions.skipOpening();
     harness.frames(30);
@@ -127,7 +127,7 @@ describe('opening a shared link', () => {
     });
   });
 
-  test('a link with autoplay plays from the shared position, and pausing later shows no false warning that the replay differs', () => {
+  test('an autoplay link plays from the shared position, and pausing causes no false replay-mismatch warning', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
     sender.until((state) => state.slice.time === 2 * SECOND);
     sender.frames(30);
@@ -234,7 +234,7 @@ describe('opening a shared link', () => {
     harness.until((state) => state.run.interventions.some(({ kind }) => kind === 'cut'));
   });
 
-  test('when the link is locked, the user can change a side-by-side run’s mode but no settings until unlocking it', () => {
+  test('a locked link lets the user change a compared run’s mode, but not any run’s settings', () => {
     const harness = opened({
       run: paid,
       playhead: 2 * SECOND,

@@ -196,7 +196,7 @@ test('every kind of reply survives packing and unpacking unchanged', () => {
   expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 
-test('packing operation records shares repeated fields through at most 20,000 templates, and loses no record beyond that limit', () => {
+test('the operation packer creates at most 20,000 templates, and loses no record once that limit is reached', () => {
   const items = Array.from({ length: 21_000 }, (_, at): [number, OperationRecord] => [
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },

@@ -91,7 +91,7 @@ test('a new intervention is queued if the worker has not yet confirmed the previ
   ]);
 });
 
-test('undo and redo are queued behind unconfirmed actions', () => {
+test('undo and redo wait until the worker has confirmed earlier actions', () => {
   const harness = freePlay();
   harness.app.actions.cut(['harbour']);
   harness.until((state) => state.run.interventions.length === 1);

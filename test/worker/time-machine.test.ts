@@ -86,7 +86,8 @@ test('an intervention in the past creates a branch, and the original can be name
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // `branches` holds the CP run that the setup left. It has no interventions, so `branchesOf` omits it.
+  // The setup's switch to AP saved the CP run in `branches`. That run has no interventions, so `branchesOf` lists only
+  // the current run.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -177,7 +178,7 @@ test('undo creates a new timeline branch, and redo discards that branch unless t
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
   const paid = harness.state().run.interventions.length;
-  /** Returns the number that identifies the branch that still contains the undone payment. */
+  /** The number of the branch that still contains the undone payment. */
   const withAll = () =>
     branchesOf(harness.state()).find(({ run }) => run.interventions.length === paid)?.number;
   const turn = (): void => {
@@ -217,7 +218,7 @@ test('comparing two branches shows each payment’s outcome in each branch, as o
   expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
   expect(comparison?.here.contradictions).toBe(0);
   expect(comparison?.there.contradictions).toBe(1);
-  // `apart` is true if that branch's replicas have diverged, which means that writes they accepted may still be lost.
+  // `apart` is true while a branch's replicas have not converged, so accepted writes may still be lost.
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
   actions.look(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);

@@ -1,7 +1,6 @@
 /**
- * Benchmark P11: the offline linearizability search against a naive one (Wing & Gong with Lowe's memoization, the
- * tests' oracle), on generated histories and, if available, recorded ones. Also measures the online checker's cost per
- * event and its memory growth.
+ * Benchmark P11: compares the offline linearizability search with a naive one (Wing & Gong, with Lowe's memoization).
+ * Also measures the online checker's cost per event and memory growth.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -136,7 +135,10 @@ const LONG = 1_000_000;
 const WAITING = 1000;
 const HOLDS = 400_000;
 
-/** Measures the online checker's heap growth, and its time per event relative to an event queue pop and push. */
+/**
+ * Measures the online checker's heap growth and time per event. Also compares that time with one event queue pop and
+ * push.
+ */
 function liveCost(): Record<string, number> {
   const events = [...clientEvents(SHORT)];
   const check = (): void => {

@@ -44,7 +44,8 @@ export async function withCpuThrottle<T>(
       await sleep(RUN_MS);
       signal(renderers, 'SIGSTOP');
       ranMs += performance.now() - from;
-      // Pause until the total elapsed time is `factor` times the total running time. Totals correct for late timers.
+      // Pause until the elapsed time is `factor` times the running time. Using cumulative times compensates for timers
+      // that fire late.
       await sleep(Math.max(0, begun + factor * ranMs - performance.now()));
       signal(renderers, 'SIGCONT');
     }

@@ -1,4 +1,7 @@
-/** Benchmark P20: times the `decide` command against equivalent `simulate --runs` calls on the released engine. */
+/**
+ * Benchmark P20: compares the speed of `decide` with making the same runs through `simulate --runs` on the released
+ * engine.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -10,9 +13,9 @@ import { NO_BASELINE, checkOut } from './baseline.ts';
 import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/** The consistency levels that both the current and the released engine can run. The latter lacks Paxos for SERIAL. */
+/** The levels to benchmark. SERIAL is left out because the released engine, used as the baseline, has no Paxos. */
 const SHARED_LEVELS = DEFAULT_DECISION.levels.filter((level) => level !== 'SERIAL');
-/** Script that makes a process print its CPU time, including its threads', on exit. */
+/** Script that makes a process print the total CPU time of all its threads on exit. */
 const PRINT_CPU =
   "data:text/javascript,process.on('exit',()=>{const{user,system}=process.cpuUsage();console.error('cpu',user+system)})";
 

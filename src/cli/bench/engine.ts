@@ -89,8 +89,8 @@ export const observationCost = guard('P5', (engines) => {
 });
 
 /**
- * The measured CPU cost of one message in etcd's Raft library. The unit is one "hold": a pop plus a push on this
- * simulator's event queue. See P14 in the README.
+ * The measured CPU cost of one message in etcd's Raft library, in "holds". A hold is one pop and one push on our event
+ * queue. See P14 in the README.
  */
 const ETCD_HOLDS = 40;
 

@@ -63,7 +63,7 @@ function inFlight(): number {
   return simulation.flights(0).length;
 }
 
-/** Profiles the frames of a run in a browser. The JavaScript expression `ready` must be true there before and after. */
+/** Profiles a run's playback in a browser. `ready` is a page expression that must be true before and after profiling. */
 async function measurePlayback(
   built: BuiltPage,
   compare: readonly Run[],

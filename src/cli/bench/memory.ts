@@ -10,8 +10,8 @@ import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
 /**
- * The page runs a second worker for the other consistency mode, until the history gets too long. Measure the heap at
- * this simulated time, shortly before then, while both workers are alive.
+ * When to measure the heap with two workers alive, in simulated time. Soon afterwards the history gets too long, and
+ * the page stops the worker that runs the other consistency mode.
  */
 const BOTH_UNTIL = 130_000_000;
 

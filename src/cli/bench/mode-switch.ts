@@ -59,8 +59,8 @@ interface SwitchTiming {
 const radioOf = (mode: Mode): string => `input[type=radio][value=${mode}]`;
 
 /**
- * Returns a script for the page that measures the time from the next click until the result is painted. To detect the
- * paint, it posts a message from an animation frame, which is delivered only after painting.
+ * Returns a page script that measures the time from the next click until the result is painted. It detects the paint
+ * with a message posted from an animation frame, which arrives after painting.
  */
 const timing = (
   mode: Mode,

@@ -46,7 +46,7 @@ function hosted(): RunHost {
   return host;
 }
 
-/** Simulates the run without saving keyframes, to compare with the time that saving them takes. */
+/** Simulates the run without saving keyframes, as a baseline for measuring their cost. */
 function unrecorded(): void {
   const simulation = createSimulation(RUN);
   while (simulation.now < END) simulation.runUntil(simulation.now + STRIDE);

@@ -1,6 +1,6 @@
 /**
- * Maps each version of a register to its write and reads (`Cluster`). Each read-modify-write links the version it wrote
- * to the one it read, forming chains.
+ * Maps each version of a register to the operations that wrote and read it (`Cluster`). Versions form chains: a
+ * read-modify-write links its new version to the version that it read.
  */
 import type { VersionId } from '../model.ts';
 import type { EvidenceEdge } from './evidence.ts';
@@ -24,8 +24,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /**
-   * `block` is a chain of versions, each an update of the one before. Returns the update edges along the part of the
-   * chain that spans three versions: `version`, `block.fVersion` and `block.sVersion`.
+   * Returns the update edges that connect `version`, `block.fVersion` and `block.sVersion` within the block's chain of
+   * versions.
    */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);

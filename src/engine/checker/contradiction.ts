@@ -8,14 +8,17 @@ import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 export interface OrderCycle {
-  /** Why operation A must come after operation B: the single edge from B to A. */
+  /** A single ordering edge, which shows that operation B must precede operation A. */
   readonly after: readonly Because[];
-  /** The path of ordering edges that shows that operation A must precede B. The edge `after` shows the opposite. */
+  /** Why operation A must also come before operation B: the path of edges from A to B. */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
-  /** The operations in the violation. `contradiction`, if set, orders the first both before and after the second. */
+  /**
+   * The operations in the violation. If `contradiction` is set, it shows that the first two must each precede the
+   * other.
+   */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
@@ -30,7 +33,7 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : explainAmong(members, blame);
   while (!found) {
-    // No contradiction was found. Retry with the writes that these operations saw, which may fix the version order.
+    // No contradiction yet. Add the writes that these operations saw, which may determine the version order, and retry.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MOST_MEMBERS;
@@ -79,7 +82,10 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
   return { after: after.map(placed), before: before.map(placed) };
 }
 
-/** Converts a simulated operation to the imported-history format. Omits the version it saw if that is not in `ids`. */
+/**
+ * Converts a simulated operation to the imported-history format. An update becomes a plain write if the version that it
+ * read is not in `ids`.
+ */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,
   index: number,

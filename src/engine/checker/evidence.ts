@@ -33,8 +33,8 @@ function violation(
 }
 
 /**
- * Builds the violation for a read of a value whose write failed or had not begun. The `shown` edges prove that it was
- * seen.
+ * Violation: a read returned a value whose write had failed or not yet begun. The `shown` edges prove that the value
+ * was read.
  */
 export function thinAir(
   event: HistoryEvent,
@@ -44,7 +44,7 @@ export function thinAir(
   return violation(event, 'thin-air', [version], shown);
 }
 
-/** Violation: two successful updates of the same version. The `shown` edges prove that both took effect. */
+/** Builds the violation for two updates based on the same version. `shown` proves that both took effect. */
 export function fork(
   event: HistoryEvent,
   from: VersionId,
@@ -90,9 +90,8 @@ export function staleInChain(
 }
 
 /**
- * Builds the violation for two chains of updates (blocks `u` and `v`) that must each come before the other. The
- * operation invoked at `call` returned `version`, which is in `u`. `links` are the edges between updates inside each
- * chain.
+ * Builds the violation for a cycle between two update chains, `u` and `v`. `version`, in `u`, was returned by the
+ * operation invoked at `call`. `links` are the edges within each chain.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -118,8 +117,8 @@ export function blockConflict(
 }
 
 /**
- * A `Block` is a chain of updates. Returns two reads-from edges, each from a version to the operation that saw it: for
- * the chain's first operation to complete (`fOp`), and for its last to be invoked (`sOp`).
+ * Returns the reads-from edges for both ends of a chain of versions: the first operation to complete (`fOp`) and the
+ * last to be invoked (`sOp`).
  */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
@@ -128,7 +127,7 @@ function endsOf(block: Block): EvidenceEdge[] {
   ];
 }
 
-/** The violation for a read of a version known to be overwritten. `shown` holds the edges that prove the overwrite. */
+/** Builds the violation for a read of an overwritten version. `shown` lists the edges that prove the overwrite. */
 export function readOfRetired(
   event: HistoryEvent,
   version: VersionId,
@@ -154,8 +153,8 @@ export function readOfRetired(
 }
 
 /**
- * Builds the violation for a conflict in the order of `version` and `other` that fits no more specific kind. `shown`
- * holds the edges which prove that the write of `other` took effect.
+ * Builds the generic violation for two versions that cannot be ordered consistently. `shown` is the evidence that the
+ * write of `other` took effect.
  */
 export function disorder(
   event: HistoryEvent,

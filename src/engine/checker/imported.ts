@@ -1,7 +1,6 @@
 /**
- * Converts an imported register history to operation records, so that the checkers for simulated runs can be used
- * on it. Processes become clients, event indices become times, and values become their writers' ids. If two writes
- * wrote the same value, a read of it is attributed only if just one of them had begun.
+ * Converts an imported register history to the simulator's operation records, so that the same checkers can run on it.
+ * A read is matched to a write only if no other write could have supplied its value.
  */
 import type { OperationRecord } from '../history/history.ts';
 import { operationsOf, firstUnder } from '../history/recorded.ts';
@@ -12,7 +11,9 @@ import { registerEffectOf } from './search/registers.ts';
 
 export interface ImportedRecords {
   readonly records: readonly OperationRecord[];
-  /** The number of results that `records` cannot hold exactly, such as a read of a value with several writers. */
+  /**
+   * The number of results that could not be converted exactly, such as a read of a value that several operations wrote.
+   */
   readonly undecided: number;
 }
 

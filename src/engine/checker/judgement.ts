@@ -6,16 +6,22 @@ export interface JudgedEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** For an edge between writes: the read that forces their order, by running after `from` yet returning `to`'s value. */
+  /**
+   * For an edge between two writes: the read that proves their order. It ran after `from` but returned the value that
+   * `to` wrote.
+   */
   readonly reader?: number;
-  /** On an edge from a read to the write that overwrote the value read: the operation that first wrote that value. */
+  /** For an edge from a read to a write: the operation whose value the read returned and the write overwrote. */
   readonly replaced?: number;
 }
 
-/** A minimal non-linearizable set of operations: removing any one, with the reads that depend on it, fixes the rest. */
+/**
+ * A minimal non-linearizable set of operations. It becomes linearizable if any operation is removed along with its
+ * dependent reads.
+ */
 export interface Witness {
   readonly operations: readonly number[];
-  /** The ordering cycle among the operations; empty if the conflict cannot be expressed as edges. */
+  /** The ordering constraints that form a cycle among the operations. Empty if no cycle was found. */
   readonly edges: readonly JudgedEdge[];
   /** The operation that conflicts with the rest, and the results that would have been valid for it. */
   readonly blame: number;

@@ -10,8 +10,8 @@ import type { VersionId } from '../model.ts';
 export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
 /**
- * A version in the tree that records which version derives from which. Nodes are immutable because cloned checkers
- * share them, so giving a tree a new parent creates new nodes. In a root, `parent` and `jump` point to the node itself.
+ * A node in the tree of which version derives from which. Immutable, because cloned checkers share nodes. A root's
+ * `parent` and `jump` are the root itself.
  */
 class Node {
   readonly version: VersionId;
@@ -20,9 +20,8 @@ class Node {
   readonly jump: Node;
   readonly root: Node;
   /**
-   * The top node of the path that this node is on, so that `isAncestorOf` can skip whole paths. A node's first child
-   * continues its path, and later children start new ones. If a cloned checker added the first child, the path is
-   * merely shorter.
+   * The top node of this node's path. The tree is split into paths so that `isAncestorOf` can skip a whole path at
+   * once. A node's first child continues the path; later children start new paths.
    */
   readonly line: Node;
   private isCarriedOn = false;
@@ -49,10 +48,7 @@ class Node {
   }
 }
 
-/**
- * Returns the jump pointer (a skew-binary shortcut to an ancestor) for a new child of `parent`. If the parent's jump
- * and the one after it are equally long, it points to where they end; otherwise to `parent`.
- */
+/** Returns the skew-binary jump pointer for a new child of `parent`. A jump pointer is a shortcut to an ancestor. */
 function jumpFrom(parent: Node): Node {
   const { jump, depth } = parent;
   return depth - jump.depth === jump.depth - jump.jump.depth ? jump.jump : parent;

@@ -13,7 +13,7 @@ export class LinearizabilityChecker {
   private violated = false;
   private readonly midway: boolean;
 
-  /** `midway`: checking starts at a consistency mode switch and sees only the operations invoked after it. */
+  /** Set `midway` if checking starts at a consistency mode switch, so that earlier operations are not seen. */
   constructor(midway = false) {
     this.midway = midway;
   }

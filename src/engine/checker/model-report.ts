@@ -44,7 +44,7 @@ export interface ModelResult {
    * verdict `ok` only means that there was nothing to check.
    */
   readonly checked: number;
-  /** History indices of the operations that show a violation. If they have no valid order, `proof` shows why. */
+  /** The operations involved in a violation, as indices into the history. */
   readonly operations: readonly number[];
   readonly proof: ModelProof | null;
 }
@@ -53,7 +53,7 @@ export interface ModelReport {
   readonly rungs: Readonly<Record<ConsistencyModel, ModelResult>>;
   readonly counts: {
     readonly operations: number;
-    /** Number of completed operations that report the version they observed. */
+    /** Number of reads. Any completed operation that reports the version it saw counts as a read. */
     readonly reads: number;
     /** Number of pairs of overlapping operations on one key that include a write. */
     readonly concurrent: number;
@@ -81,8 +81,8 @@ export function modelReportOf(
 }
 
 /**
- * Checks an imported history against every model; null if it is not a register history. If reads have ambiguous
- * writers, linearizability needs a search; pass `judgement` to reuse its result.
+ * Checks an imported register history against every consistency model; null for other histories. Pass `judgement` to
+ * avoid repeating a linearizability search.
  */
 export function modelReportOfRecorded(
   history: RecordedHistory,
@@ -150,7 +150,7 @@ function judged(
   ): ModelResult => {
     const operations = found.proof?.operations ?? [];
     const all = { why: null, basis: 'values', checked: reads, operations, proof: null } as const;
-    // If it is unclear which write a read saw, the check is not exact, so this `unknown` verdict replaces an `ok`.
+    // Downgrade `ok` to `unknown` if some read could not be matched to a single write.
     const open = { verdict: 'unknown', why: 'undecided' } as const;
     return { ...all, ...found, ...(exact || found.verdict !== 'ok' ? {} : open) };
   };
@@ -277,7 +277,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. If `hold` says that they are known to hold, only counts the reads they cover. */
+  /** Checks the session guarantees. Pass `hold` if they are already known to hold and only the read counts are needed. */
   sessions(
     models: WeakModels,
     hold: boolean,
@@ -299,14 +299,14 @@ class HistoryReplay {
 
   private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModels) {
     const from = this.place(returned);
-    // If the version read has no writer (`from < 0`) and is not the initial one, prove the read invalid, not stale.
+    // The read returned a value that nobody wrote, so it is invalid rather than stale.
     if (from < 0 && returned !== INITIAL) return models.proofOfFlaw();
     return models.proofOfOld(this.place(blame), from, this.place(expected));
   }
 
   /**
-   * Orders two versions that the same client wrote: the result is negative if `a` is older. Returns undefined if the
-   * writers differ, or if the earlier write was not acknowledged.
+   * Compares two versions written by one client: negative if `a` is older. Returns undefined if different clients wrote
+   * them, or if the earlier write was not acknowledged.
    */
   private readonly isOlder = (a: VersionId, b: VersionId): number | undefined => {
     if (clientOf(a) !== clientOf(b)) return undefined;

@@ -35,8 +35,8 @@ export class RegisterChecker {
   private epoch = 0;
   private resetAt = -1;
   /**
-   * `initial` is the register's value at the point where checking last restarted, or null while it is unknown.
-   * `initialShownBy` is the operation that revealed that value.
+   * The register's version when checking last restarted, or null if not yet known. `initialShownBy` is the operation
+   * that revealed that version.
    */
   private initial: VersionId | null = INITIAL;
   private initialShownBy: OperationId = INITIAL;
@@ -107,7 +107,7 @@ export class RegisterChecker {
       return null;
     }
     if (event.f === 'read') {
-      // A declined update counts as a read of the version it saw. Dismiss its own version (`own`) as never written.
+      // A declined update counts as a read. The version that it would have created (`own`) was never written.
       const dismissed = own ? this.dismiss(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -179,7 +179,7 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /** Records that an update read version `seen` and wrote the one in `behind`, so no version can lie between them. */
+  /** Records that an update read `seen` and wrote `behind`, so the two must be adjacent in the version order. */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -258,8 +258,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Returns the record of the `version` that an operation saw, or a violation if that version cannot have been current.
-   * Returns null if both the version and the operation predate the last reset of this checker.
+   * Looks up the `version` that an operation saw. Returns a violation if that version cannot have been current, or null
+   * if both the version and the operation predate this checker's last reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
@@ -376,7 +376,7 @@ export class RegisterChecker {
     this.blocks.delete(block.id);
   }
 
-  /** Discards the versions in `block` (a chain of updates) that were surely overwritten before event index `horizon`. */
+  /** Discards the versions in `block` that are known to have been overwritten before event index `horizon`. */
   private dropFront(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.f >= horizon) {

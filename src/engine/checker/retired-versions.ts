@@ -1,7 +1,6 @@
 /**
- * Tracks retired versions, which are so old that any read of them violates linearizability. To bound memory, only
- * recently retired versions keep the evidence for this. Older ones are recognised from the order of each client's
- * writes.
+ * Tracks retired versions: those so old that reading them violates linearizability. To bound memory, only recent ones
+ * are stored. Older ones are inferred from each client's write order.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
@@ -21,7 +20,7 @@ export interface RetiredVersion {
   readonly proof: RetirementProof;
 }
 
-/** Evidence that a version was overwritten: the newer version, and the operations that prove it is newer. */
+/** Evidence that a version was overwritten: its replacement, and the operations that prove their order. */
 export interface RetirementProof {
   readonly newer: VersionId;
   readonly newerOp: OperationId;
@@ -31,8 +30,8 @@ export interface RetirementProof {
 }
 
 /**
- * An empty proof, for a discarded version that needs no evidence of having been overwritten: its write failed, or it
- * dates from an earlier epoch (each violation starts a new one).
+ * A placeholder for a discarded version that needs no proof, because its write failed or it predates the last
+ * violation.
  */
 export const NO_PROOF: RetirementProof = {
   newer: 0,
@@ -47,7 +46,7 @@ export const LONG_AGO = -1;
 const ROW = 128;
 const ROWS = 4;
 
-/** Builds the proof that `version` overwrote an older one, citing the first operation that observed it (`fOp`). */
+/** Builds the proof that `version` overwrote an older version. `fOp` is the first operation that saw `version`. */
 export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProof => ({
   ...NO_PROOF,
   newer: version,
@@ -56,14 +55,11 @@ export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProo
 });
 
 export class RetiredVersions {
-  /** The batch being filled with overwritten versions, oldest first. A list suffices, because lookups are rare. */
+  /** The current, unfinished batch of retired versions, oldest first. Lookups are rare, so a list suffices. */
   private currentRow: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];
-  /**
-   * For each client, the highest id among its overwritten versions whose records were discarded to save memory. The map
-   * is replaced rather than mutated, so clones can share it.
-   */
+  /** For each client, the highest version id dropped from `rows` to save memory. Immutable, so clones can share it. */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
   /** Records a version that the checker no longer tracks in full. With `again`, it replaces any earlier entry for it. */

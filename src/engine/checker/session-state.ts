@@ -11,18 +11,15 @@ import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
  */
 export interface Floor {
   readonly version: VersionId;
-  /**
-   * A `Floor` is the oldest version that a session may still read. If the session inherited it by reading another
-   * session's write, this is that write. Otherwise it is null.
-   */
+  /** The other session's write that this session read to inherit the bound. Null if the bound was not inherited. */
   readonly via: VersionId | null;
-  /** Another lower bound on what the session may read for this key, kept too because the two versions are concurrent. */
+  /** The next lower bound for the same key. A session has several bounds if their versions are concurrent. */
   readonly beside: Floor | undefined;
 }
 
 /**
- * How one version compares in age with another. Both `values` and `versions` mean "older": `values` if the replies seen
- * by clients prove it, and `versions` if the servers' version order does.
+ * The age of one version relative to another. "Older" has two forms, named after the evidence: `values` (the replies
+ * that clients saw) and `versions` (the servers' version order).
  */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;

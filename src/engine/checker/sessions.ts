@@ -38,7 +38,10 @@ export class SessionChecker {
   private own: boolean[] = [];
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /** For each write, how many earlier reads and writes of its session it depends on: all logged before its invocation. */
+  /**
+   * For each write, the number of operations that its session had recorded before the write began. The write depends on
+   * those.
+   */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 
@@ -130,8 +133,8 @@ export class SessionChecker {
   }
 
   /**
-   * Records that `client` has read `write`. From now on, that client's reads must be at least as new as everything the
-   * write's author had read or written before making it.
+   * Called when `client` reads `write`. The client's later reads must then reflect everything that the writer had read
+   * or written before that write.
    */
   private learn(session: SessionState, client: ClientId, write: VersionId): void {
     const author = clientOf(write);
@@ -150,8 +153,8 @@ export class SessionChecker {
   }
 
   /**
-   * Checks a read against one session guarantee, which sets lower bounds on the version that the read may return. If
-   * the read is older than several bounds, only the earliest is reported as a violation.
+   * Checks that a read's version is at least as new as one session guarantee requires. Reports at most one violation
+   * per call.
    */
   private judge(
     guaranteeState: GuaranteeState,

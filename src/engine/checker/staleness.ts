@@ -56,8 +56,8 @@ function staleness(
 ): Staleness {
   let k = 0;
   let earliest = Infinity;
-  // Scan the writes newest first. Stop at one that finished no later than the write whose value the read returned (at
-  // `finish`), because it and all earlier ones cannot be newer than that value.
+  // Count the completed writes that are newer than the value read, newest first. `finish` is when that value's own
+  // write finished.
   for (let i = (writes?.length ?? 0) - 1; i >= 0; i--) {
     const write = writes!.at(i)!;
     if (write.finishedIndex <= finish) break;

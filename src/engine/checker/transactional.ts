@@ -16,7 +16,10 @@ import { transactionOf } from './steps.ts';
 import type { RecordedTransaction } from './steps.ts';
 
 export interface IsolationJudgement extends Judgement {
-  /** Set if the verdict is unknown because some read's source write is ambiguous, not because the budget ran out. */
+  /**
+   * Set if the verdict is unknown because a read could have come from several writes. Unset if the search ran out of
+   * budget.
+   */
   readonly why?: 'undecided';
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
@@ -31,7 +34,7 @@ export interface IsolationJudgement extends Judgement {
  */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
-/** The search for an order proving a weaker isolation level gets this many steps per transaction, plus `LEAST_STEPS`. */
+/** Step budget per transaction when searching for a serial order. `LEAST_STEPS` is added to the total. */
 const STEPS_A_TRANSACTION = 20;
 const LEAST_STEPS = 100_000;
 
@@ -125,7 +128,7 @@ function firstBadOf(
     return hasAnomaly(known, recordsOf(history, known));
   });
   if (isWhole) return firstBad;
-  // The dependency graph is incomplete and may miss an earlier violation, so search the earlier events fully.
+  // An incomplete dependency graph can miss a violation, so run the full search on the events before `firstBad`.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: STEPS_TO_DATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;

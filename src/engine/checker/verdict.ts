@@ -52,12 +52,12 @@ export interface SessionViolation {
   readonly blame: OperationId;
   readonly returned: VersionId;
   /**
-   * The newer version that the client should have seen. For the guarantees "monotonic writes" and "writes follow
-   * reads", `via` is the write that the client did see and that made this version required.
+   * `expected` is the newer version that the client should have seen. For monotonic writes and writes-follow-reads,
+   * `via` is a write that the client saw and that depends on `expected`.
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;
-  /** What shows that `expected` is newer than the version read: the replied values, or the servers' version order. */
+  /** The evidence that `expected` is newer than `returned`: values seen by clients, or the servers' version order. */
   readonly basis: 'values' | 'versions';
 }
 

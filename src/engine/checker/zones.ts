@@ -24,10 +24,7 @@ export interface Cluster {
   write: 'open' | 'ok' | 'unknown';
   previous: VersionId | null;
   next: VersionId | null;
-  /**
-   * If a compare-and-set wrote this version, the version that it expected to find. Once this version has been observed,
-   * it is recorded as directly following the expected one.
-   */
+  /** For a version written by a compare-and-set: the version that the compare-and-set expected to replace. */
   readonly expects: VersionId | null;
   /**
    * The id of the `Block` that contains this version. A block is a chain of versions, each an update of the one before.
@@ -45,7 +42,7 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /** `fOp` is the first operation to complete on this chain of versions, and `fVersion` is what it read or wrote. */
+  /** The operation on this chain of versions that completed first. It read or wrote `fVersion`. */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;
@@ -96,7 +93,7 @@ export function contradict(u: Block, v: Block): boolean {
   return u.f < v.s && v.f < u.s;
 }
 
-/** Adds an operation invoked at `call` to a cluster or block. Returns true if its latest invocation (`s`) increased. */
+/** Adds an operation invoked at `call` to `zone`. Returns true if it is now the zone's latest invocation. */
 export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
   if (call <= zone.s) return false;
   zone.s = call;

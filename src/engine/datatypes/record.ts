@@ -36,7 +36,10 @@ export interface ActField {
 }
 
 export interface ChangeContext {
-  /** The change's author, which has seen all its own earlier changes: a replica's id or, under Raft, a term's id. */
+  /**
+   * Identifies who makes the change: a replica or, under Raft, a term. Each author has seen all of its own earlier
+   * changes.
+   */
   readonly replica: ReplicaId;
   /** The number of replicas. Absent under a replicated log such as Raft, which decides a change once for all of them. */
   readonly copies?: number;
@@ -72,7 +75,10 @@ export interface ModeSwitchContext {
   readonly copies: number;
   /** Time of the consistency mode switch. Equal on all replicas, so it identifies the switch. */
   readonly since: Micros;
-  /** How replicas agree after the switch: a replicated log orders changes (`log`), or each acts alone (`versions`). */
+  /**
+   * How replicas agree after the switch: through a replicated log (`log`), or by each applying changes independently
+   * (`versions`).
+   */
   readonly to: AgreesBy;
 }
 
@@ -117,7 +123,7 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** The limit that blocked a change. The request ends as `failed`, not `declined` (insufficient funds). */
+/** The limit that blocked a change. Such a request ends as `failed`; `declined` is for insufficient funds. */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -138,7 +144,7 @@ export interface Kind {
   readonly acts?: readonly ActionSpec[];
   /** If set, clients may send only these requests, and no plain writes. */
   readonly only?: readonly ('pay' | 'add')[];
-  /** Returns the fields and methods of `Kind` to replace, given the options that a scenario sets for this data type. */
+  /** Adapts this data type to a scenario's options. Returns the members to override. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
   /** Set if the CRDT's `change` needs the other replicas' last known contents to decide whether to refuse a change. */
   readonly needsOthers?: true;
@@ -159,7 +165,7 @@ export interface Kind {
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
-  /** Called after `change` returns null, to say which limit was exceeded. If there is none, the balance was too low. */
+  /** Says which limit made `change` refuse a change. Null means that the balance was too low. */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
    * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the
@@ -172,22 +178,25 @@ export interface Kind {
   readonly siblings?: Siblings;
   /** A variant of this data type that resolves two concurrent versions by keeping the greater number. */
   readonly greatest?: Siblings;
-  /** Set for a CRDT that accepts plain writes, which it merges into its content as an `add` instead of replacing it. */
+  /** Set if this CRDT accepts plain writes. Each write is merged in as an `add` and does not replace the content. */
   readonly mergesWrites?: true;
-  /** Counts the acknowledged changes in `asked` that `content` provably lacks. `first` is the key's initial content. */
+  /**
+   * Counts lost updates: acknowledged changes in `asked` that `content` provably lacks. `first` is the key's initial
+   * content.
+   */
   readonly missing?: (
     content: Content,
     asked: readonly RequestedChange[],
     first: Content,
   ) => number;
   /**
-   * Returns the result of operation `id` as stored in `content`, or null if it has none yet. Only data types that
-   * detect duplicate operations themselves define this method. They must run on a replicated log.
+   * Looks up the stored result of operation `id`, or null if there is none yet. Defined only by data types that
+   * deduplicate operations themselves, which requires a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
   /** A change that cancels operation `id` in advance, in case it arrives later. Null if it has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /** Under overload, returns a substitute that records `change` as declined, or null if it is never declined. */
+  /** Returns the change to apply in place of `change` when a rate limit declines it. Null if it cannot be declined. */
   readonly decline?: (change: Change) => Change | null;
   /** The other services that must be called to complete this change. Empty if operation `id` is already in progress. */
   readonly needs?: (
@@ -209,7 +218,7 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** Pairs of replica id and count, sorted by id. Ids are not array indices: under Raft they are terms and can be large. */
+/** A sparse map from replica id to count, sorted by id. Under Raft the ids are terms, which can be large. */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>

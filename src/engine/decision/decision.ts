@@ -24,8 +24,8 @@ export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
 /**
- * The assumed hours per year of each kind of failure. The two kinds of partition, `off` and `apart`, add up to 5 hours,
- * or two to three 10-minute incidents a month.
+ * The assumed hours per year of each kind of failure. Partitions total 5 hours, or two to three 10-minute incidents a
+ * month: `off` isolates one data centre, and `apart` separates two.
  */
 export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
 export const HOURS_A_YEAR = 8760;
@@ -40,7 +40,7 @@ export const DEFAULT_PRICES = {
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /** The percentage of real traffic on contended keys. The simulated rate of lost writes is applied only to this part. */
+  /** Percentage of real traffic that goes to contended keys. Only this traffic is assumed to lose writes. */
   busyKeysPercent: 0.1,
   /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
@@ -119,7 +119,7 @@ export const DEFAULT_DECISION = {
 } satisfies DecisionFile;
 
 export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
-/** Availability and latency are measured from this time on, after elections and failure detection. */
+/** Measurement of availability and latency starts here, once elections and failure detection have finished. */
 export const SETTLED_AT = 8 * SECOND;
 export const GRID_RUN_END = 25 * SECOND;
 /** Number of seeds for a quick preliminary result. The final result uses `DECISION_RUNS` seeds. */

@@ -1,4 +1,4 @@
-/** Doubles and then bisects to find the top write rate at which a consistency level answers 99% of writes in time. */
+/** Finds the highest write rate at which a consistency level answers 99% of writes in time. */
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -18,8 +18,8 @@ const TO = 7 * SECOND;
 /** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
 const LOOK_EVERY: Micros = 1999;
 /**
- * A machine this busy (80%) or more counts as overloaded. Below that, missed deadlines may only mean that too few
- * clients were simulated, in which case the measurement is discarded.
+ * The utilization at which a machine counts as overloaded. Below it, missed deadlines may be an artefact of simulating
+ * too few clients.
  */
 const SATURATED = 0.8;
 

@@ -19,12 +19,12 @@ import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
   /**
-   * The latency of each read in ms, or Infinity for an unanswered one. Covers the time between `SETTLED_AT`, when
-   * failover is complete, and the end of the simulated failure.
+   * Each read's latency in ms; Infinity if unanswered. Measured from the end of failover (`SETTLED_AT`) until the
+   * failure ends.
    */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
-  /** The longest time from an unanswered request to the next one that was answered. */
+  /** The longest outage, measured from an unanswered request to the next answered request. */
   readonly outageMs: number;
   /** Number of requests sent during the failure. The following fields count only these requests. */
   readonly exposed: number;
@@ -58,7 +58,7 @@ const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILUR
  */
 class Tally implements Observer {
   messages = 0;
-  /** Maps each replicated write to the version it was based on. The history has this only for acknowledged writes. */
+  /** Maps each replicated write to its parent version. The history omits the parents of unacknowledged writes. */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {
@@ -79,8 +79,8 @@ class Tally implements Observer {
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
-   * For each key, the time before which the chain of writes leading to its final version cannot be traced. An earlier
-   * write may be part of that chain, so it is not counted as lost.
+   * For each key, how far back in time its final version's ancestry can be traced. Earlier writes might be ancestors,
+   * so they are not counted as lost.
    */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {

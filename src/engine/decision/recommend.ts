@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * The unavailability that another consistency level must get below to beat `hourly`: 20 % less, minus one more minute
- * per year. Smaller gains count as ties, since the inputs are only assumptions.
+ * To count as more available, a consistency level must cut the downtime `hourly` by 20% plus one minute a year. Returns
+ * that threshold. Smaller gains are ties, as the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -42,8 +42,8 @@ export interface Recommendation {
   /** True if several consistency levels were equally available, and the recommended one was chosen for its latency. */
   readonly byLatency: boolean;
   /**
-   * The consistency level that would be recommended instead if one assumption changed: the hours per year that one kind
-   * of failure lasts. The smallest such change is used. Null if there is none.
+   * The consistency level that would win instead after the smallest change to one failure kind's assumed hours per
+   * year. Null if no such change alters the recommendation.
    */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available of the rejected consistency levels. Null unless it is more available than the chosen one. */
@@ -52,7 +52,7 @@ export interface Recommendation {
   readonly nearest: readonly Standing[];
 }
 
-/** True if `level` is safe for this data. Payments and sales are read-modify-writes and need a total order per key. */
+/** True if `level` is safe for this data. Data that cannot be merged, such as payments, needs a total order per key. */
 function isGuaranteed({ data, sites }: DecisionInput, level: DecisionLevel): boolean {
   if (level === 'LOCAL_SERIAL') return sites.filter(({ rate }) => rate > 0).length === 1;
   return data === 'merges' || level === 'RAFT' || level === 'SERIAL';
@@ -94,8 +94,8 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // If two consistency levels are about equally available, the one with the lower latency wins. So only the slower
-      // of the two must beat the other's availability by a margin (`toBeat`).
+      // A near tie in availability goes to the faster consistency level, so the slower level must win by a margin
+      // (`toBeat`).
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

@@ -1,4 +1,7 @@
-/** Builds the scenario for each consistency level. A data centre is a hub site for clients plus a site per replica. */
+/**
+ * Builds a scenario for each consistency level. Each data centre is modelled as one site for its clients and one site
+ * per replica.
+ */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
@@ -57,8 +60,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // Replicas reach each other through their site's hub, so a round trip crosses four replica-to-hub links. Each such
-  // link therefore gets a quarter of the site's shortest round trip. A local round trip of 0 counts as 0.1 ms.
+  // A replica-to-hub link gets a quarter of the site's shortest round trip, since a round trip between replicas crosses
+  // four such links. A local round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -74,8 +77,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Routing picks paths by `latency`, so give all links the same value, which makes the direct link always the
-    // shortest route. The real delay is set for each class of message, in `classes`.
+    // Give all links the same `latency`, so that routing always picks the direct link. The real delays are in
+    // `classes`.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -110,7 +113,7 @@ export function leaderSiteOf({ sites, roundTripsMs: trips }: DecisionInput): num
   return means.indexOf(Math.min(...means));
 }
 
-/** The clients of one data centre. Each has one request open at a time, so `gap` must exceed the deadline. */
+/** The clients of one data centre. A client sends one request at a time, so `gap` must exceed the request deadline. */
 export interface Traffic {
   readonly clients: number;
   /** Mean time between a client's requests. */
@@ -168,7 +171,10 @@ export interface RunShape {
   readonly end?: Micros;
 }
 
-/** Builds a failure-free run at `level`, with seed 1. Its `sites` begin with the data centres of `decision`, in order. */
+/**
+ * Builds a failure-free run at consistency level `level`, with seed 1. The run's first sites are the data centres of
+ * `decision`, in order.
+ */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;

@@ -1,4 +1,7 @@
-/** Computes a metric's yearly total from its hourly rate in each state (normal or a failure) and that state's hours. */
+/**
+ * Computes a metric's yearly total from its hourly rates, weighted by the hours spent in normal operation and in each
+ * kind of failure.
+ */
 import type { FailureKind } from '../scenario/failures.ts';
 import { HOURS_A_YEAR, sumBy } from './decision.ts';
 import type { DecisionInput, TroubleKind } from './decision.ts';
@@ -31,8 +34,8 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /**
- * A break-even point between two consistency levels: their yearly costs are equal when failures of this `kind` last
- * `hours` per year. The rival level is cheaper above that if `more` is true, and below it otherwise.
+ * The break-even point of two consistency levels: they cost the same if failures of this `kind` total `hours` a year.
+ * The rival level wins with more hours if `more` is true, else with fewer.
  */
 export interface Crossing {
   readonly kind: TroubleKind;

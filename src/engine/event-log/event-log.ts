@@ -33,11 +33,11 @@ interface Entry {
   count: number;
   readonly telling: LogPolicy;
   /**
-   * The ids of the operations that this log line is about. The id of an operation that the user did not issue is
-   * replaced by 0. The list is empty if the user issued none of them.
+   * The ids of the user's own operations in this log line, with 0 in place of any other operation. Empty if none is the
+   * user's.
    */
   readonly hands: readonly OperationId[];
-  /** `happening` is the latest event merged into this entry; `events` is the operation history's length at that time. */
+  /** The latest event merged into this entry. `events` is the length of the operation history when it occurred. */
   happening: Happening;
   events: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -46,7 +46,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** A separate function for speed: if this closure were in `manualIdsIn`, V8 would allocate on every call of it. */
+/** Kept out of `manualIdsIn` for speed: a closure there would make V8 allocate on every call. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -261,8 +261,8 @@ export class EventLog implements Observer {
   }
 
   /**
-   * True if the event may be merged into an earlier line of the log. The start of a quorum round and a commit each get
-   * a new line, unless the run has generated traffic, which would flood the log with them.
+   * True if the event may be merged into an earlier log line. Commits and the starts of quorum rounds are merged only
+   * under background traffic, when they would flood the log.
    */
   private mayFold(happening: Happening): boolean {
     const { kind } = happening;

@@ -92,13 +92,13 @@ type OwnRecord = OperationRecord | undefined;
 
 export interface LogPolicy<H = Happening> {
   /**
-   * Decides whether a repeat of this event at the same replica is merged into the previous log line. If absent, repeats
-   * are merged. Events of the user's operations are never merged with those of background traffic.
+   * Whether a repeat of this event at the same replica is merged into the earlier log line. Default: true. Events of
+   * user operations never merge with background events.
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
-  /** The ids of the operations that this event's log line mentions. Id 0 is the initial version, not an operation. */
+  /** The ids of the operations that this event's log line mentions. Id 0 stands for the initial value. */
   readonly names?: (happening: H) => readonly OperationId[];
-  /** The link or replica indices that this event adds to the `all` list of a log line that merges several events. */
+  /** The links or replicas that this event concerns, by index. A merged log line collects them in its `all` field. */
   readonly lists?: (happening: H) => readonly number[];
   /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
@@ -146,8 +146,8 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // Client entries (`id` >= 0) and internal entries (`id` < 0) never share one line of the event log. Replicas append
-  // the internal entries after a mode switch.
+  // Never merge clients' entries (`id` >= 0) into one log line with the internal entries (`id` < 0) that replicas
+  // append after a mode switch.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },
@@ -230,7 +230,7 @@ const LOG_POLICIES: {
 
 export type NumberedLogPolicy = LogPolicy & { readonly number: number };
 
-/** Each event kind's rules for logging and merging. This is a hot lookup, so all share one object shape for V8. */
+/** Logging and merging rules by event kind. All entries have the same fields, which keeps access fast in V8. */
 const BY_KIND = /* @__PURE__ */ byKind();
 
 function byKind(): ReadonlyMap<string, NumberedLogPolicy> {

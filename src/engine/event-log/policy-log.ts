@@ -1,4 +1,4 @@
-/** Records every change of the policy rule active at a replica, since the event log keeps only recent lines. */
+/** Keeps the full history of each replica's active policy rule. The event log cannot, as it drops old lines. */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';

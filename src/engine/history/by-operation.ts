@@ -1,7 +1,6 @@
 /**
- * A copy-on-write map keyed by operation (or version) id, stored in tiles of a few clients by a few operations. Clients
- * advance at a similar pace, so only a few tiles are in use: they stay in the CPU cache, and only they are copied after
- * a clone.
+ * A copy-on-write map keyed by operation or version id. Each tile holds a few consecutive operations of a few clients.
+ * Clients advance at a similar pace, so few tiles need CPU caching or copying.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';

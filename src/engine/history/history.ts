@@ -62,7 +62,7 @@ export interface HistoryEvent {
   readonly operation: OperationId;
   /** The new version for a write, update or CAS; the returned version for an ok read. */
   readonly version?: VersionId | undefined;
-  /** For a successful update, the version that it read. For a CAS that was invoked or succeeded, the expected version. */
+  /** The version that a successful update read, or that a CAS expects (on its `invoke` and `ok` events). */
   readonly seen?: VersionId | undefined;
   readonly why?: Why | undefined;
 }

@@ -1,9 +1,6 @@
 /**
- * Filters messages on arrival at a replica. It drops those between blocked hosts, and queues in arrival order
- * those between hosts whose traffic is held, or for a paused host. Without such faults this costs two checks.
- *
- * Simplification: a paused host has one buffer of `BACKLOG_MAX` messages instead of one per connection, and drops
- * messages when it is full.
+ * Drops or queues messages as they reach a replica, to simulate blocked traffic, held traffic and paused hosts.
+ * Simplification: a paused host has a single bounded buffer, not one per connection.
  */
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';

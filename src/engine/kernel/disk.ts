@@ -1,6 +1,6 @@
 /**
- * A host's disk with group commit: one sync runs at a time and covers all earlier appends. With a periodic commit log,
- * a record requests a sync only after the sync interval; as a simplification, any sooner sync covers it too.
+ * A host's disk with group commit: one sync runs at a time and covers all earlier appends. As a simplification, this
+ * includes records in a periodic commit log whose sync is not yet due.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';

@@ -119,8 +119,8 @@ export class Effects implements Out<ProtocolTypes> {
   }
 
   /**
-   * Notes that a message is being sent to replica `slot`. Returns false if it is certainly the first one to that
-   * replica for the current input. True means only "maybe not", since slots share 16 bits.
+   * Records a send to replica `slot`. Returns true if the current input may already have caused a send to that replica
+   * (a 16-bit filter, so false positives are possible).
    */
   private mark(slot: number): boolean {
     const before = this.written;
@@ -128,7 +128,7 @@ export class Effects implements Out<ProtocolTypes> {
     return this.written === before;
   }
 
-  /** The sequence number of the next message of this class to `to`, counting only those sent for the current input. */
+  /** The sequence number for the next message to `to` in this message class. Numbering restarts with each input. */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.count; i++) {

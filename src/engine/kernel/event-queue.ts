@@ -1,6 +1,6 @@
 /**
- * Priority queue of events (a 4-ary heap in typed arrays), ordered by time, then insertion order. Both must fit in one
- * double, so events are renumbered when sequence numbers run out, and those over 2.4 h ahead wait in a separate list.
+ * Priority queue of events (a 4-ary heap), ordered by time, then insertion order. Each sort key is one double, which
+ * spans only 2.4 h, so later events wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 
@@ -15,7 +15,7 @@ export class EventQueue {
   private keys = new Float64Array(64).fill(Infinity);
   private values = new Int32Array(64);
   private end = ROOT;
-  /** True while the popped root's slot is empty. The next push fills it, which saves moving the last event there. */
+  /** True if a pop left the root empty. The next push fills the root directly, which saves a heap operation. */
   private vacant = false;
   private base: Micros = 0;
   private sequence = 0;
@@ -128,10 +128,7 @@ export class EventQueue {
     return least;
   }
 
-  /**
-   * Refills the empty heap with the far-future events in `far`, and moves the time origin `base` to the earliest of
-   * them.
-   */
+  /** Refills the empty heap from `far`, the far-future events. The earliest one becomes the time origin, `base`. */
   private advance(): void {
     if (this.far.length === 0) throw new RangeError('the event queue is empty');
     this.base = this.nearestFar();

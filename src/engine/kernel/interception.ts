@@ -83,12 +83,12 @@ export class Interception {
     return this.stopped.has(id);
   }
 
-  /** True if any message is held, or any intervention is pending or has missed its target. */
+  /** True if a message is being held, or an intervention is waiting for its target message or never found it. */
   get any(): boolean {
     return this.stopped.size + this.awaited.length + this.missed.length > 0;
   }
 
-  /** The times of interventions, such as dropping a message, whose target was not found and can no longer be sent. */
+  /** The times of the interventions that missed: the targeted message was not in flight, and will not be sent later. */
   get inVain(): readonly Micros[] {
     const gone = this.awaited.filter(({ serves }) => this.port.clients.isOver(serves));
     return [...this.missed, ...gone.map(({ at }) => at)];
@@ -109,7 +109,8 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // The message is not in flight. Ignore a timed hold's own release (`isOwn`), which could cancel a later hold.
+    // The message is not in flight. Ignore the automatic release that ends a timed hold (`isOwn`), or it could cancel a
+    // later hold.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // A release cancels any hold that is still waiting for this message to be sent.
@@ -161,8 +162,8 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // Normally a queued event removes a dropped message from the in-flight list. Remove it now if it has no such event,
-    // e.g. because it was waiting for an earlier message on its connection.
+    // If no event is queued for this message, nothing else will remove it from the in-flight list. This happens, for
+    // example, while it waits behind an earlier message.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -189,8 +190,8 @@ export class Interception {
   }
 
   private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
-    // `isOwn` marks the automatic release at the end of a timed hold. Ignore it if that hold is no longer in force: the
-    // message may have been released early and then held again.
+    // Ignore a hold's automatic release (`isOwn`) if the message was already released, even if it has since been held
+    // again.
     if (isOwn && this.stopped.get(transit.id) !== at) return;
     this.stopped = new Map([...this.stopped].filter(([id]) => id !== transit.id));
     if (!this.takeOut(transit)) return;
@@ -199,7 +200,7 @@ export class Interception {
     if (!this.isRepeat(transit) && !this.manualReply.takes(transit)) this.port.arrive(transit);
   }
 
-  /** True if another copy of this message was already delivered. This one then counts as delivered, but is ignored. */
+  /** True if this message duplicates one already delivered. A duplicate is marked as delivered but not processed. */
   private isRepeat(transit: Transit): boolean {
     const first = this.same.get(transit.id);
     if (first === undefined) return false;

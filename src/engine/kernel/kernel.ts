@@ -51,7 +51,7 @@ export class Kernel implements ClientOut {
   private interventions: readonly ResolvedIntervention[];
   private started: boolean;
 
-  /** Creates a stopped kernel at time 0: attach observers, then call `start`. `original` is for `clone`. */
+  /** Creates a stopped kernel at time 0. Attach observers before calling `start`. Only `clone` passes `original`. */
   constructor(spec: KernelSpec, original?: Kernel) {
     this.spec = spec;
     this.clients = original?.clients.clone() ?? spec.clients;
@@ -200,7 +200,7 @@ export class Kernel implements ClientOut {
     if (t > core.now && t < Infinity) core.now = unboxed(t);
   }
 
-  /** Schedules an intervention after others at the same time. Throws RangeError unless `at` > now. */
+  /** Schedules an intervention. Those with equal times run in the order added. Throws RangeError unless `at` > now. */
   intervene(intervention: ResolvedIntervention): void {
     if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');
     const later = this.interventions.findIndex(({ at }) => at > intervention.at);

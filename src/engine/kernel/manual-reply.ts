@@ -53,8 +53,8 @@ export class ManualReply {
   }
 
   /**
-   * Builds the reply for when the user answers a request by hand with the value `tells` (null refuses it). It reuses an
-   * existing version with that value if there is one, because the checkers compare version ids.
+   * Builds the reply that the user gives by hand: the value `tells`, or a refusal if null. Reuses an existing version
+   * with that value if possible, because the checkers compare version ids.
    */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };
@@ -67,8 +67,8 @@ export class ManualReply {
   }
 
   /**
-   * Returns the latest version of `key` whose value is `tells`, among those that clients have read or written. Searches
-   * only the service to which the operation `asking` was sent.
+   * Among the versions of `key` that clients have read or written, returns the latest whose value equals `tells`.
+   * Searches only the service that received the operation with id `asking`.
    */
   private known(asking: OperationId, key: Key, tells: number): Value | undefined {
     const records = this.port.clients.history?.records ?? [];

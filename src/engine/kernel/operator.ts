@@ -1,4 +1,4 @@
-/** Turns the interventions that change a service's voters or leader into inputs of its replicas. */
+/** Converts administrative interventions (changes of voters or leader) into inputs for a service's replicas. */
 import type { Input, Micros, ProtocolTypes, ReplicaId } from '../model.ts';
 import type { ReplicaView } from './ports.ts';
 import type { ResolvedIntervention } from './spec.ts';

@@ -34,8 +34,8 @@ export class Outbox {
   }
 
   /**
-   * Rejects a message because the replica is down or its queue is full. A request gets a failure reply. On overload, a
-   * protocol message gets the protocol's `refusal`, if any.
+   * Rejects a message because the replica is down or overloaded. A client request gets a failure reply. A peer's
+   * message is answered only on overload, and only if the protocol defines a `refusal`.
    */
   refuse(replica: Replica, transit: Transit, why: 'down' | 'overload'): void {
     const { core } = this;

@@ -73,7 +73,10 @@ export interface Flight {
 }
 
 export interface ClientPort {
-  /** The operations so far. They are searched for the right version when the user answers in place of a replica. */
+  /**
+   * The operations so far. When the user types a replica's answer by hand, they are searched for a version with that
+   * value.
+   */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;
@@ -86,7 +89,10 @@ export interface ClientPort {
   alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void;
   /** Called when a reply reaches a client, possibly after the operation has closed. */
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void;
-  /** Called when the network duplicates a request. One refusal then no longer ends it, as the other copy may succeed. */
+  /**
+   * Called when the network duplicates a request. A refusal of one copy is then not final, because the other copy may
+   * succeed.
+   */
   sentAgain(id: OperationId): void;
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;

@@ -99,8 +99,8 @@ export class KeyedRandom {
   }
 
   /**
-   * Hashes the parts of a random draw's key that never change: the seed, purpose and entity. The fast path `keyedDraw`
-   * starts from this hash, and does not report its draws to `recorder`.
+   * Hashes the fixed part of a random draw's key, for use with `keyedDraw`. Calling `keyedDraw` directly is faster, but
+   * bypasses `recorder`.
    */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);

@@ -14,7 +14,7 @@ import type { Endpoint, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** A journal record whose arrival on disk is reported to the protocol as a `synced` input. */
+/** A journal record for which the protocol gets a `synced` input once the record is on disk. */
 interface Announced {
   readonly record: JournalRecord;
   /** The record's position in the journal. It never changes, since records truncated from the start still count. */
@@ -100,7 +100,10 @@ export class Replica implements ReplicaView {
     this.catchUp();
   }
 
-  /** Applies missed mode switches if the replica is up. Returns true if a new protocol must be started. */
+  /**
+   * Applies the mode switches that this replica missed, provided that it is up. Returns true if a new protocol must be
+   * started.
+   */
   catchUp(): boolean {
     let protocolChanged = false;
     while (this.up && this.missed.length > 0) {
@@ -112,7 +115,7 @@ export class Replica implements ReplicaView {
     return protocolChanged;
   }
 
-  /** Applies one mode switch. Simplification: the converted state is durable at once. */
+  /** Applies one mode switch. As a simplification, the converted state reaches the disk instantly. */
   private succeed(succeed: ModeTransition): boolean {
     const successor = succeed(this);
     if (!successor) return false;
@@ -141,10 +144,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /**
-   * Some journal records ask for the protocol to be notified when they reach the disk. Returns the latest such record
-   * that is now on disk, and drops the requests of the earlier ones.
-   */
+  /** Takes the newest pending "record is on disk" notification that is now due. Older ones are discarded. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -157,7 +157,7 @@ export class Replica implements ReplicaView {
     return this.base + this.synced;
   }
 
-  /** True if the journal has unsynced records, and either a message is waiting for them or the sync interval is up. */
+  /** True if the journal should be synced now: a message is waiting for the sync, or the interval has elapsed. */
   get wantsSync(): boolean {
     if (!this.unsynced) return false;
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
@@ -196,7 +196,7 @@ export class Replica implements ReplicaView {
     const before = this.synced;
     // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
     this.synced = Math.max(before, count - this.base);
-    // The pending periodic sync (`lazySyncDue`) is still needed only if records appended during this sync remain.
+    // The periodic sync stays due only if some records are still unsynced.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;

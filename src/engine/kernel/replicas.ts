@@ -201,7 +201,7 @@ export class Replicas implements HostPort {
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // On a disk without latency, the sync just begun is already complete, so send the messages waiting for it too.
+    // Flush again, because on a disk with zero latency the new sync completes immediately.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -238,14 +238,17 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // Move the host's queued messages to the backlog that is processed on resume (`admits` does this for a paused
-    // replica). As a simplification, their processing then starts over, ahead of later arrivals.
+    // Hold the host's queued messages until it resumes; `admits` puts them in the paused replica's backlog. For
+    // simplicity, their processing then starts over, ahead of later arrivals.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }
   }
 
-  /** Resumes a host: sends the messages whose disk syncs ended during the pause, then processes the backlog. */
+  /**
+   * Resumes a paused host: sends the messages that waited for a now finished disk sync, then processes the queued
+   * inputs.
+   */
   resume(host: number): void {
     const { core } = this;
     core.traced(TRACED.resume, host);
@@ -276,7 +279,7 @@ export class Replicas implements HostPort {
     }
   }
 
-  /** Switches each replica of a service, now or once it is up and not paused. Returns true if the protocol changes. */
+  /** Switches a service's mode. Crashed or paused replicas switch on recovery. Returns true if the protocol changes. */
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocols[service] !== protocol.name;
     this.protocols[service] = protocol.name;

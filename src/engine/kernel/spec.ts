@@ -91,7 +91,7 @@ export type ResolvedIntervention =
       readonly kind: 'set';
       readonly at: Micros;
       readonly what: 'loss' | 'extra' | 'disk' | 'rate';
-      /** The target's index: a link for `loss` or `extra` delay, a host for `disk` delay, 0 for the admission `rate`. */
+      /** The index of the link (for `loss` and `extra`) or of the host (for `disk`). Always 0 for `rate`. */
       readonly index: number;
       readonly value: number;
     }
@@ -146,7 +146,7 @@ export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
   readonly at: Micros;
   readonly client: ClientId;
-  /** The value with which the user answers the client's next read. If null, the client's next request fails instead. */
+  /** The value, chosen by the user, that the client's next read returns. If null, the client's next request fails. */
   readonly tells: number | null;
 }
 
@@ -157,11 +157,11 @@ export interface ResolvedMessageIntervention {
   readonly messageClass: MessageClass;
   /** Sending and receiving host; null for a message between a client and a replica. */
   readonly hosts: HostPair | null;
-  /** True if the targeted message is a client's request, or the reply to it, that one host forwards to another. */
+  /** True if the target is a client request or reply that is being forwarded between two hosts. */
   readonly relayed: boolean;
   /** The operation that the message serves; 0 for none. */
   readonly serves: OperationId;
-  /** The target's index, in send order, among the in-flight messages that match this intervention's other fields. */
+  /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
   /**
    * True if the simulator scheduled this intervention itself, to release a message that was held for a fixed time. In

@@ -18,7 +18,7 @@ import type { InFlight } from './in-flight.ts';
 import type { Network } from './spec.ts';
 import type { Transit } from './transit.ts';
 
-/** Linux's minimum (TCP_RTO_MIN) for the variance margin that a retransmission timeout adds to the round trip time. */
+/** Time added to the round trip to get the retransmission timeout. The value is Linux's TCP_RTO_MIN. */
 const LEAST_VARIANCE: Micros = 200_000;
 /** After this long without progress, the connection and its message are abandoned (as in etcd). */
 const CONNECTION_TIMEOUT: Micros = 5_000_000;
@@ -142,8 +142,8 @@ export class Streams {
   }
 
   /**
-   * A `later` packet has arrived ahead of the `lost` one, so the receiver reports a gap. Resend `lost` when that report
-   * reaches the sender, but at least 1.25 round trips after it was sent, to allow for reordering (RFC 8985, 6.2).
+   * Fast retransmit: resends `lost` once the sender learns that `later` has arrived. To allow for reordering, it waits
+   * at least 1.25 round trips after the last send (RFC 8985, 6.2).
    */
   private reportGap(lost: Transit, place: number, later: Transit): void {
     if (!lost.resent || later.sentAt < lost.resent.lastLeft) return;

@@ -70,8 +70,8 @@ export class Timers {
   }
 
   /**
-   * Handles a timer event. Returns the timer if it fires, or null if stale, cancelled or postponed. A paused
-   * replica's timer stays due; call `fire` for it later.
+   * Handles a timer event. Returns the timer if it fires, or null if it is stale, cancelled or postponed. If its
+   * replica is paused, the timer stays due until `fire` is called.
    */
   ring(
     now: Micros,

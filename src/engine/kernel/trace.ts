@@ -39,7 +39,7 @@ export const TRACED = {
   transfer: 28,
 } as const;
 
-/** Limit on cached string hashes: enough for all message kinds and keys, but digests cannot grow the cache forever. */
+/** Caps the cache of string hashes, which one-off strings such as digests would otherwise grow forever. */
 const MAX_CACHED_STRINGS = 4096;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -173,7 +173,7 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // Skip a CRDT's state (`is`), because `mark`, a hash of its applied changes, already identifies it.
+      // No need to hash a CRDT's state (`is`): its `mark` field is already a hash of the applied changes.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

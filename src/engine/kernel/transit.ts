@@ -12,7 +12,7 @@ export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /** Tells apart messages with the same `cause`. A response to this message derives its own index from this one. */
+  /** Tells apart messages with the same `cause`. It is derived from the previous message in the chain. */
   readonly index: number;
 }
 
@@ -72,11 +72,11 @@ export class Transit implements Flight {
   /** Distinguishes messages of one causal chain with the same sender, receiver and class. */
   readonly index: number;
   readonly payload: object;
-  /** The message is sent only once the sender's journal is synced up to the record at this absolute position. */
+  /** The absolute position up to which the sender's journal must be synced before this message is sent. */
   readonly after: number;
   /** Assigned in send order; -1 until the message is sent. */
   id = -1;
-  /** When the message was sent or, if it was lost, when it is retransmitted, which may still be in the future. */
+  /** When the message was sent. For a retransmission, this is the retransmission time, which may be in the future. */
   sentAt: Micros = 0;
   fromSite = -1;
   toSite = -1;
@@ -141,7 +141,7 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /** A number mixed into this message's random delay and loss, so that messages with one cause get different draws. */
+  /** Salt for this message's random delay and loss, so that messages with the same cause get different draws. */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

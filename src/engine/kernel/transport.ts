@@ -1,4 +1,4 @@
-/** Carries messages from sending to delivery or loss, with one queued event per message for any route length. */
+/** Delivers or drops messages. Each message needs only one queued event, however long its route is. */
 import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { EVENT } from './core.ts';
@@ -77,7 +77,10 @@ export class Transport implements StreamPort {
     return transit.twin(mixHash(transit.index, DUPLICATE));
   }
 
-  /** Handles the delivery event of the message at index `place`. Returns the message if it arrives now, else null. */
+  /**
+   * Handles the delivery event of the in-flight message at index `place`. Returns the message, or null if it does not
+   * arrive now.
+   */
   ring(place: number): Transit | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
@@ -110,7 +113,7 @@ export class Transport implements StreamPort {
     for (const observer of this.core.subscribers.resent) observer.resent(packet, message);
   }
 
-  /** On a crash, drops the replica's pending retransmissions and the messages buffered for it out of order. */
+  /** Drops a crashed replica's pending retransmissions and the out-of-order messages waiting to be delivered to it. */
   forget(slot: Slot): void {
     const { now } = this.core;
     const { places } = this.inFlight;
@@ -175,7 +178,10 @@ export class Transport implements StreamPort {
     this.followNetwork();
   }
 
-  /** After a cut or heal, drops the in-flight messages that are lost right now, and reschedules any whose time moved. */
+  /**
+   * Updates in-flight messages after a cut or heal: drops those that are lost at once, and reschedules those whose time
+   * of arrival or loss changed.
+   */
   private followNetwork(): void {
     this.inFlight.places.forEach((transit, place) => {
       if (transit?.fate !== 'flying' || transit.endsAt === transit.queuedAt) return;

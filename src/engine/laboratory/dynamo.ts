@@ -24,7 +24,10 @@ const MACHINES = CITIES.flatMap((city) => [1, 2, 3].map((rack) => `${city}-${rac
 
 type PlainLevel = Exclude<ConsistencyLevelName, 'SERIAL' | 'LOCAL_SERIAL'>;
 
-/** Expected result per level: 1 if a request in Mumbai succeeds with Delhi cut off (three replicas per city). */
+/**
+ * For each consistency level, 1 if a request in Mumbai should succeed while Delhi is cut off, else 0. Each city has
+ * three replicas.
+ */
 const ANSWERS: Readonly<Record<PlainLevel, 0 | 1>> = {
   ONE: 1,
   TWO: 1,

@@ -21,7 +21,7 @@ export interface QuorumSystem {
   readonly latency: LatencySpec;
   readonly classes?: ClassLatencies;
   readonly fanout: 'all' | 'random-quorum';
-  /** Delays from a write's acknowledgement to the reads, in microseconds. One reader per delay. */
+  /** How long after a write's acknowledgement each reader reads, in µs. There is one reader per entry. */
   readonly readAfter: readonly Micros[];
   readonly writes: number;
 }

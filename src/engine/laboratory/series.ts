@@ -12,7 +12,7 @@ import { vectorClocksOf } from './vector-clocks.ts';
 
 type Series = Readonly<Record<string, readonly number[]>>;
 
-/** A run that measures an election advances by this much at a time, and stops once there is a leader. */
+/** When timing an election, the simulation advances in steps of this length until there is a leader. */
 const STEP: Micros = 100_000;
 
 class Notes {

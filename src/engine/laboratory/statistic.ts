@@ -1,4 +1,7 @@
-/** How an experiment's result is computed from its samples. Kind `share` is the fraction in [`from`, `below`). */
+/**
+ * How an experiment's samples are summarized. The kind `share` is the fraction of samples in the range [`from`,
+ * `below`).
+ */
 export type Statistic =
   | { readonly kind: 'mean' }
   | { readonly kind: 'quantile'; readonly share: number }

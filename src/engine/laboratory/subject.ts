@@ -13,10 +13,13 @@ export type Subject =
   | ({ readonly kind: 'fresh'; readonly t: number } & Quorums)
   /** Measures the fraction of reads that return one of the `k` newest versions. */
   | ({ readonly kind: 'within'; readonly k: number } & Quorums)
-  /** The mean time to elect a leader. `leader-time` is the same time at the quantile `share`. */
+  /** The mean time to elect a leader. For a quantile of that time, use `leader-time`. */
   | { readonly kind: 'leader-mean' }
   | { readonly kind: 'leader-time'; readonly share: number }
-  /** The share of Raft elections with a split vote. `latency` is a fraction of the election timeout range's width. */
+  /**
+   * The fraction of Raft elections with a split vote. `latency` is the network latency divided by the width of the
+   * election timeout range.
+   */
   | { readonly kind: 'split-vote'; readonly latency: number }
   | { readonly kind: 'answers'; readonly level: ConsistencyLevelName }
   | { readonly kind: 'past'; readonly version: string; readonly server: string };

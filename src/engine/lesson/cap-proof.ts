@@ -121,8 +121,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * In the CAP proof exercise, counts the pairs of replies that are consistent and available whether or not the payment
- * is made. If `hears` is true (no partition), the second replica's reply may depend on the payment.
+ * Counts the learner's possible reply pairs that are consistent and available both with and without the payment.
+ * `hears` means no partition, so the read's reply may differ between the two cases.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

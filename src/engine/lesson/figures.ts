@@ -32,11 +32,11 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value that was read or written or, if `did` is `reached`, the number of replicas that the quorum needed. */
+  /** The value read or written. If `did` is `reached`, this is the required quorum size instead. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
-  /** A payment can take several rows of the diagram. Its last row holds its outcome, and the others hold null. */
+  /** The operation's outcome. If a payment spans several rows, this is null in all but the last. */
   readonly outcome: Outcome | null;
 }
 
@@ -131,8 +131,7 @@ function quorums(seen: Observed): FigureData {
     });
     const readAt = writing?.time ?? one.finishedAt;
     const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
-    // Draw only the read if no write was acknowledged. Do the same for a read operation: any write that it made was a
-    // read repair, which the diagram omits.
+    // Draw a write only if it was acknowledged and was not a read repair.
     if (!acknowledged || one.op.f === 'read') return [read];
     return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
   });

@@ -16,6 +16,9 @@ export const readingsFor = (exercise: Exercise): readonly string[] => [
   ...new Set([...readingsIn(askedBy(exercise)), 'waiting']),
 ];
 
-/** True if all the goal's conditions hold and, unless the goal tests the `waiting` metric, no request is pending. */
+/**
+ * True if all of the goal's conditions hold and no request is pending. A goal that itself tests `waiting` may have
+ * pending requests.
+ */
 export const isReached = (goal: readonly Condition[], readings: LessonReadings): boolean =>
   allMet(goal, readings) && (readings['waiting'] === 0 || readingsIn(goal).includes('waiting'));

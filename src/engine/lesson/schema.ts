@@ -216,8 +216,8 @@ function checkFree(
 }
 
 /**
- * Validates a lesson step's run. If the step has an exercise, also checks that the run stays valid with each
- * combination of settings, and with the interventions, that the learner can choose.
+ * Validates a lesson step's run. For an exercise, also validates the run with the offered interventions, and with each
+ * combination of settings.
  */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
   const offered = (exercise?.offers ?? []).map((act) => ({ ...act, at: until + 1 }));
@@ -248,7 +248,7 @@ function checkStep(
     : unknown('words', unsaid, '');
 }
 
-/** Validates a lesson's structure only. Its correct answers need a simulation, so they are left to `walkLesson`. */
+/** Validates a lesson's structure. Checking its answers takes a simulation, which `walkLesson` does. */
 export function parseLesson(data: unknown): Parsed<Lesson> {
   const shape = parseShape(lessonSchema, data);
   const lesson = shape.ok ? completed(shape.value) : shape;

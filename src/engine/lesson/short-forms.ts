@@ -124,8 +124,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts the violations of the invariant `id` in the displayed service. If there is no partition (`isWhole`),
-    // replicas are expected to agree at once, with no time allowed for convergence.
+    // Counts violations of the invariant `id` in the displayed service. Without a partition (`isWhole`), replicas must
+    // already agree: there is no grace period.
     case 'broken':
       return breaches(
         id as InvariantName,
@@ -138,7 +138,10 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
   }
 }
 
-/** Evaluates the named metrics on the run `seen` (null if unknown). `before.*` names use the previous run, `left`. */
+/**
+ * Evaluates the named metrics on the current run (`seen`). Names that start with `before.` use the previous run
+ * (`left`). A metric that cannot be evaluated is null.
+ */
 export function readAll(
   names: readonly string[],
   seen: Observed,

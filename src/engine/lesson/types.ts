@@ -19,7 +19,10 @@ export interface BetOption {
   readonly if: readonly Condition[];
   /** Text key of the feedback for learners who chose this option, if it is wrong. */
   readonly reply?: string;
-  /** Key of the text that says why this option is correct. Not shown after a wrong choice that has its own `reply`. */
+  /**
+   * Text key of the explanation of why this option is correct. Hidden if the learner chose a wrong option that has a
+   * `reply`.
+   */
   readonly why?: string;
 }
 
@@ -67,7 +70,7 @@ export interface LessonFigure {
   readonly kind: FigureKind;
   /** Text key of the diagram's title. */
   readonly say: string;
-  /** If the diagram compares the previous run with the current one, the text keys of the two runs' names. */
+  /** For a diagram that compares the previous run with the current one: the text keys of their names. */
   readonly runs?: readonly string[];
 }
 
@@ -79,8 +82,8 @@ export interface LessonStep {
   /** Restarts the run from time zero with the same seed. */
   readonly again?: true;
   /**
-   * Changes to the run's configuration that apply from this lesson step on. The interventions of earlier steps are
-   * replayed under it, unless the step sets `again` to restart the run without them.
+   * Changes the run's configuration from this step on. Earlier steps' interventions are replayed with the new
+   * configuration, unless `again` is set.
    */
   readonly run?: Partial<LessonRun>;
   /** This step's simulated start time. Default: the previous step's end, or the lesson's start if `again` is set. */
@@ -100,8 +103,8 @@ export interface LessonStep {
 }
 
 /**
- * A lesson's texts by key; the key `title` holds the lesson's name. A text may contain a `{metric}` placeholder, which
- * shows that metric's value, provided that the step's `holds` conditions use the metric.
+ * A lesson's texts by key; `title` is the lesson's name. A step's text may show a metric's value as `{metric}`, but
+ * only for metrics used in the step's `holds` conditions.
  */
 export type LessonWords = Readonly<Record<string, string>>;
 

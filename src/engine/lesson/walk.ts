@@ -76,7 +76,7 @@ export interface ProofExercise {
 
 export interface StepResult {
   readonly readings: LessonReadings;
-  /** True if the conditions that make the lesson step's caption accurate are met. */
+  /** True if the run meets the step's `holds` conditions, which check that its caption is accurate. */
   readonly holds: boolean;
   /** Indices of the correct answers to the step's prediction question: exactly one in a valid lesson. */
   readonly right: readonly number[];

@@ -14,14 +14,14 @@ import type { ClientId, Key, VersionId } from '../model.ts';
 interface VersionNode {
   readonly parents: readonly VersionId[];
   /**
-   * This version's position in the order in which versions first reached any replica (parents before children); -1 if
-   * it has reached none.
+   * Numbers the versions in order of first arrival at any replica, so parents come before children. -1 if this version
+   * has reached no replica.
    */
   readonly birth: number;
   met: number;
 }
 
-/** Once a client's list of seen versions of a key is this long, adding a version drops its now redundant ancestors. */
+/** Once a client has seen this many versions of a key, adding a version to its list removes that version's ancestors. */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 

@@ -46,7 +46,7 @@ export class AvailabilityMeter {
     this.holding[client]! |= MARK.total | (majority ? MARK.majority : 0);
   }
 
-  /** Counts a finished operation. Returns `MARK` bits for the availabilities (total, sticky, majority) that count it. */
+  /** Counts a finished operation. Returns a `MARK` bit mask of the availability metrics that include it. */
   finished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.open--;

@@ -44,7 +44,7 @@ const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['fate'][]])[
   ['overload', 'overload'],
 ];
 
-/** Maximum steps that the search for a cause follows in a chain of writes that each lost to a conflicting write. */
+/** Recursion limit for tracing a violation's cause through a chain of write conflicts. */
 const DEPTH = 8;
 
 interface Candidate {
@@ -111,10 +111,7 @@ export class Causes {
     return copy;
   }
 
-  /**
-   * Called when a service switches protocol. Adds it to `weak`, the services that may legitimately give stale replies,
-   * because either the old or the new protocol is not Raft.
-   */
+  /** Records a protocol switch. Such a service may give stale replies, since at most one of its two protocols is Raft. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -189,7 +186,7 @@ export class Causes {
     }
     const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
-    // Raft allows no violation, so the cause is a bug, or replication lag if a read was served locally.
+    // Raft is linearizable, so a violation is a bug. The exception is a local read, which may lag.
     if (!this.weak.has(reader.service)) return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
     return this.missing({ reader, write, history, carriage: propagation, orderOf, depth: 0 });
@@ -250,17 +247,16 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // A message that is still undelivered (`flying`) after its due time is waiting in the host's queue. So assume that
-    // it arrives no earlier than the time at which the read was answered.
+    // An overdue message that is still `flying` is waiting in the host's queue, so assume that it arrives no earlier
+    // than the read's reply.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // `lag` is how late the write reached the replica that served the stale read. It is measured from the read's reply
-    // if the write arrived after that reply, and otherwise from the read's start.
+    // `lag` is how late the write reached the replica: the time since the stale read's reply or, if the read was still
+    // in progress, since its start.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
-    // `at` is the moment to show the user. If the write arrived only after the stale reply, it is the time of that
-    // reply. Otherwise it is a time during the read when the write was still in flight.
+    // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
     return { cause: { kind: 'lag', lag, ...sent, at, ...(waits && { waited: waits.why }) }, dueAt };
@@ -276,21 +272,20 @@ export class Causes {
   }
 
   /**
-   * Finds why a read missed a write that its replica received but discarded in favour of version `by`. If `by` was
-   * written earlier, the cause is clock skew. Otherwise it is whatever made one write miss the other.
+   * Finds the cause when a replica discarded the missed write in favour of version `by`. The cause is clock skew if
+   * `by` was acknowledged before that write began.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The version that the replica kept was written by the reading operation itself. So the missed write arrived only
-      // after that operation had read the key, and the cause is replication lag.
+      // The reader's own write won, so the missed write must have arrived after the read. Blame replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // Nothing overwrote the missed write on this replica, so the replica must have been a sloppy-quorum fallback that
-    // had already handed the write off. Look instead for why the write was out of the reader's reach.
+    // The write reached this replica and was not overwritten, so the replica must be a sloppy-quorum fallback that
+    // handed it off. Find out why the reader could not reach it.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -353,7 +348,7 @@ export class Causes {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
         const interval = this.eras.apart(other, slot, from, to);
-        // If the write was never sent to `slot`, also name `other`, a replica that had it but could not reach `slot`.
+        // If the write was never sent to `slot`, also report the replica that held the write (`other`).
         const holder = wasSent ? {} : this.holder(other);
         if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);
@@ -381,7 +376,10 @@ export class Causes {
     return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /** Finds a fault between `from` and `to` that held messages between replica `slot` and `others`, or paused one. */
+  /**
+   * Finds a fault in the given time range that paused any of these replicas, or held messages between `slot` and
+   * `others`.
+   */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

@@ -1,7 +1,6 @@
 /**
- * Measures how long replicas take to converge after the last fault ends (or, without one, from 10 s before the end of
- * the run). They have converged once no fault remains and every live replica has at least the data that existed
- * anywhere at that starting point. Also tracks how long they have made no progress (see scenario/settling.ts).
+ * Measures how long replicas take to converge: all live ones must catch up with the data that existed when the last
+ * fault ended. In a run without faults, timing starts 10 s before the end.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -14,7 +13,7 @@ import type { LiveRunState, World } from './world.ts';
 type Stamp = readonly [number, number];
 /** The state that replicas must reach to converge: Raft's highest log index, or each key's newest timestamp. */
 type Target = {
-  /** The rank of the log branch that `index` refers to. A log can fork into branches after a forced takeover. */
+  /** Which fork of the log `index` is on, if a forced takeover split the log. The highest one survives. */
   readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;

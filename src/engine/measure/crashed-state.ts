@@ -27,7 +27,7 @@ export class CrashedState {
     this.heldAtCrash[slot] = had;
   }
 
-  /** Called when a replica restarts with the versions in `has`. Records the others that it held before as lost by it. */
+  /** Records which versions a replica lost in its crash. `has` holds the versions that it recovered on restart. */
   restarted(slot: Slot, has: Held, ancestry: Ancestry): void {
     const had = this.heldAtCrash[slot] ?? NOTHING;
     this.heldAtCrash[slot] = NOTHING;

@@ -80,12 +80,12 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // A value without `mark` (the hash of its merged CRDT updates) came from a replicated log, which is checked
-      // elsewhere. Also stop comparing once a mismatch (`unlike`) has been found.
+      // Only the first mismatch (`unlike`) is recorded. Values from a replicated log have no `mark`, and are checked
+      // elsewhere.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
-      // Replicas that have merged the same updates must show the same value. Identify those updates by the version
-      // vector `merged`, since their hash (`mark`) could collide.
+      // Replicas that have merged the same updates must show the same value. Compare by version vector (`merged`),
+      // because hashes could collide.
       const { merged } = protocol.versions(state).find((version) => version.key === key)!;
       const knowing = `${name}/${merged!.join()}`;
       const known = this.observations.get(knowing);

@@ -37,7 +37,10 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
   return { replicas: behind.size, keys: count, differing };
 }
 
-/** Returns a number that identifies a value. A CRDT's `id` names only its last change, so `mark` hashes all of them. */
+/**
+ * Returns a number for comparing versions. CRDTs use `mark`, a hash of all their changes, because `id` identifies only
+ * the last change.
+ */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 
 /** Fast path for the usual case: checks agreement without listing each replica's versions. */

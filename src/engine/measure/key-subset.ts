@@ -16,7 +16,7 @@ import type { World } from './world.ts';
 export interface KeySubset {
   readonly service: string;
   readonly has: (key: Key) => boolean;
-  /** If true, includes payments on this service's accounts that clients sent through another service. */
+  /** If true, also includes payments that use this service's accounts but were sent to another service. */
   readonly hasFrontServices?: boolean;
   /**
    * @deprecated Use `hasFrontServices`. This has the same effect, and also adds the deprecated `bill` field to the
@@ -129,7 +129,7 @@ const countOf = (closed: readonly OperationRecord[]): Availability => ({
   closed: closed.length,
 });
 
-/** True if the operation returned a possibly stale value: a successful read, or the balance in a declined payment. */
+/** True if the operation returned a value that could be stale. Successful reads and declined payments do. */
 const hasReadResult = ({ op, outcome, seen }: OperationRecord): boolean =>
   seen !== undefined && (outcome === 'declined' || (outcome === 'ok' && op.f === 'read'));
 

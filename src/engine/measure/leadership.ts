@@ -22,7 +22,7 @@ interface Tally {
   hasLog: boolean;
   hadLog: boolean;
   elections: number;
-  /** The latest election's winner. `heardAt` is when a peer last heard from it or, if later, a leaderless gap ended. */
+  /** The winner of the latest election. `heardAt` is the last time it was known to be leading. */
   leader: Slot | null;
   heardAt: Micros;
   /** Start of the current leaderless gap; null if there is a leader or none is needed. */
@@ -83,7 +83,7 @@ export class LeadershipMeter implements Observer {
     if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // If no fault has already started the leaderless period, count it from when the old leader was last heard from.
+    // The leaderless period starts at the old leader's last message, unless a fault has already started it.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;

@@ -1,6 +1,6 @@
 /**
- * Tracks reads that a Raft leader serves under its lease while another leader may exist, because clock drift exceeds
- * the configured bound (Raft dissertation 6.4.1). If such a read is stale, that is not a bug in Raft.
+ * Tracks Raft lease reads that are unsafe because clock drift exceeds the configured bound (dissertation 6.4.1). A
+ * stale result from such a read is not a Raft bug.
  */
 import { SECOND } from '../model.ts';
 import { ByOperation } from '../history/by-operation.ts';

@@ -21,7 +21,8 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // Process `seen`, the write that this one built on, first: as writes overlap, it may come later in the history.
+      // This write built on `seen`, so process `seen` first. If the two overlapped, `seen` may come later in the
+      // history.
       learn(seen);
       ancestry.descends(id, seen.id);
     }

@@ -1,7 +1,6 @@
 /**
- * Detects lost writes: acknowledged writes that nothing holds, or that all live replicas of the key replaced with a
- * version not derived from them. Reports are final. Raft has its own invariants, so it is tracked only after a mode
- * switch.
+ * Detects lost writes: acknowledged writes that are stored nowhere, or that all live replicas overwrote with an
+ * unrelated version. Reports are final. Raft is tracked only after a mode switch.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -89,7 +88,8 @@ export class LostWrites {
    * deliberately overwrites the versions now held by the replicas in `there`.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // If a replica already has this version, this is a retry via another coordinator and may overwrite more versions.
+    // If the request's version already exists, this is a retry at another coordinator. A retry may overwrite more
+    // versions.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -98,12 +98,15 @@ export class LostWrites {
     if (isAgain) this.recheckKey(op.key);
   }
 
-  /** Records which versions the operation's client has now seen, and whether an acknowledged write is already lost. */
+  /**
+   * Called when an operation ends. Records the versions that its client has seen, and checks whether an acknowledged
+   * write may already be lost.
+   */
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
-    // A blind write counts as replacing every version that its client has seen. So those versions need tracking only if
-    // the scenario has blind writes (`overwrites`).
+    // Track the versions that a client has seen only if the scenario has blind writes (`overwrites`), since a blind
+    // write counts as replacing them all.
     const { overwrites } = this.world;
     if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
@@ -113,7 +116,7 @@ export class LostWrites {
     }
   }
 
-  /** True if the key is a CRDT, or if the last mode switch was to Raft and the write began after it. */
+  /** A write cannot be lost if its key is a CRDT, or if it began after a switch to Raft that is still in effect. */
   private cannotBeLost({ service, invokedAt, op }: OperationRecord): boolean {
     if (this.world.merges?.(service, op.key)) return true;
     const last = this.switches.get(service);
@@ -151,14 +154,16 @@ export class LostWrites {
     }
   }
 
-  /** Called on a restart. Rechecks all possibly lost writes, since the replica's disk may not have kept them. */
+  /**
+   * Called when a replica restarts. Rechecks every write that may be lost, now that it is known what survived on disk.
+   */
   restarted(slot: Slot, watched: LiveRunState): void {
     this.stepped(slot, watched, null);
     this.crashedState.restarted(slot, this.held[slot]!, this.ancestry);
     for (const key of this.suspects.keys()) this.recheckKey(key);
   }
 
-  /** Schedules a recheck of whether these versions are lost, once a message or hint that carried them is gone. */
+  /** Call when a message or hint that carried `versions` is gone. Schedules a check of whether they are now lost. */
   ended(versions: readonly VersionId[], history: History): void {
     if (this.suspects.size === 0) return;
     for (let i = 0; i < versions.length; i++) {
@@ -168,7 +173,10 @@ export class LostWrites {
     }
   }
 
-  /** Call after a replica handles an input. Checks the keys in `changed` (all if null) and returns new versions. */
+  /**
+   * Call after a replica handles an input. Returns the versions that no replica has held before. Only the keys in
+   * `changed` are checked, or all keys if it is null.
+   */
   stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
     const view = watched.replicas[slot];
     if (!view?.state) return NONE;
@@ -183,8 +191,8 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // Skip a version that is unchanged, or whose key this replica does not own. Also skip one written by another
-      // service's call: such writes go through Raft, which cannot lose them.
+      // Skip unchanged versions and keys that this replica does not own. Also skip writes made by other services: those
+      // go through Raft and cannot be lost.
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -200,11 +208,11 @@ export class LostWrites {
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // Record that `version` is derived directly from the version `seen`, which is the one that its write read. `seen`
-      // is taken from the replica's state, because the history does not record it for unacknowledged writes.
+      // Record that `version` descends from the version that its write read (`seen`). The replica's state supplies
+      // `seen`, because the history lacks it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // A switch away from Raft applies several log entries at once, so the version that this write read (`seen`) may
-      // never have been observed. Record it as descending from the replica's previous version (`before`).
+      // A switch away from Raft applies several log entries at once, so the intermediate version `seen` may not have
+      // been recorded. Record it as a descendant of `before`, the replica's previous version.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -268,7 +276,7 @@ export class LostWrites {
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // Stop at a write that is already known to be lost: its ancestors were marked as suspects along with it.
+      // Skip a write that is known to be lost, because its ancestors have already been marked.
       if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
       seen.add(v);
       if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
@@ -291,8 +299,8 @@ export class LostWrites {
   }
 
   /**
-   * Updates `suspects`, the writes that may be lost, when a replica stores `version`. Ancestors of `version` are
-   * cleared of suspicion. Suspects older than every replica's current version are queued for a recheck.
+   * Updates the possibly lost writes (`suspects`) after a replica stores `version`. Ancestors of `version` are not
+   * lost; suspects that every replica has overwritten are rechecked.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -359,7 +367,8 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Report the lost write as overwritten by the first version in `replaced`, or else by the newest on any replica.
+    // Blame a version whose timestamp beats the lost write's (`replaced`). If there is none, blame the newest stored
+    // version.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -392,8 +401,8 @@ export class LostWrites {
     // Blame a crash if one of the replicas that answered the winning write had lost this write in a crash.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // `stamps` has no entry for a write that no replica ever stored. Such a write also lost by timestamp: its
-    // coordinator discarded it in favour of a version with a later timestamp.
+    // A write with no entry in `stamps` was never stored, because its coordinator already had a later timestamp. So it
+    // also counts as beaten by timestamp.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

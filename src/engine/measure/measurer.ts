@@ -40,7 +40,7 @@ import type { LiveRunState, World } from './world.ts';
 
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
-/** The cause of any violation in a Raft-only run, since correct Raft has none, even during a partition. */
+/** The cause assigned to every violation in a Raft-only run, since only a bug can make Raft inconsistent. */
 const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
@@ -54,7 +54,7 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** The `missed` tracker, or null (to save time) while no service is in a mode with stale reads or lost writes. */
+  /** Equals `missed` while some service's mode allows stale reads or lost writes. Otherwise null, to save time. */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
@@ -336,10 +336,10 @@ export class Measurer implements Observer {
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // If the whole run is linearizable, so is the part since the last protocol switch, so ignore `sinceSwitch`.
+    // Ignore `sinceSwitch` while the whole run is linearizable, because the part after the switch must then be too.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // One checker covers the whole run (`inAll`), and another only the time since the last protocol switch
-    // (`underRule`). Take a violation from either, because each can find some that the other misses.
+    // Use both checkers, as each can find violations that the other misses. `inAll` covers the whole run, and
+    // `underRule` only the time since the last protocol switch.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;

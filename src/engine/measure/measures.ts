@@ -18,15 +18,15 @@ export type CauseKind =
   | 'bug';
 export interface ViolationCause {
   readonly kind: CauseKind;
-  /** For the cause `cut`, if a message (`flight`) was dropped: index of the link on which it was dropped. */
+  /** Index of the cut link that dropped the message, if the cause is `cut` and a message was lost. */
   readonly fibre?: number;
   /** The indices of the links that were cut at the time. Set if the cause is `cut` but no specific message was lost. */
   readonly cut?: readonly number[];
-  /** For a `cut` with no message sent: a replica that had the missed version but could not reach the serving replica. */
+  /** A replica that had the missed version, if a partition kept it from sending that version. */
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
-  /** The sender's and receiver's host indices, if the cause is `cut` but came from blocked traffic, not a cut link. */
+  /** For the cause `cut`, if traffic between two hosts was blocked: the sender's and receiver's host indices. */
   readonly pair?: HostPair;
   /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
   readonly waited?: 'held' | 'paused';
@@ -84,20 +84,20 @@ export interface SecondSummary {
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
-  /** This second's request counts for each partition `side` in each `period` (a span with an unchanging partition). */
+  /** This second's request counts, by partition side and period. A new period starts whenever the partition changes. */
   readonly requests: readonly (Availability & { readonly period: number; readonly side: number })[];
 }
 
 /**
- * Flag bits stored for each operation. `total`, `sticky` and `majority` say which definitions of availability count the
- * operation. `stale` marks a stale read, and `session` a violated session guarantee.
+ * Per-operation flag bits. `total`, `sticky` and `majority` mean that the operation counts towards that availability
+ * metric. `stale` marks a stale read, and `session` a session guarantee violation.
  */
 export const MARK = { total: 1, sticky: 2, majority: 4, stale: 8, session: 16 } as const;
 
 /** Cumulative message counts and replica divergence at one moment. */
 export interface MeterSample {
   readonly at: Micros;
-  /** Messages sent. `serving` counts those for client operations and `lost` those dropped. */
+  /** The number of messages sent. Of these, `serving` were for client operations and `lost` were dropped. */
   readonly sent: number;
   readonly serving: number;
   readonly lost: number;
@@ -188,9 +188,12 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
   readonly verdict: Verdict;
   readonly violations: readonly FoundViolation[];
-  /** The linearizability verdict for operations begun since the last protocol switch, or for all if there was none. */
+  /** The linearizability verdict. If the protocol was switched, it covers only operations begun after the last switch. */
   readonly underRule: Verdict;
-  /** The linearizability result since the run began, the mode last switched or the replicas converged after a heal. */
+  /**
+   * The linearizability result for the current epoch. An epoch begins when the run starts, the mode switches, or the
+   * replicas converge after a heal.
+   */
   readonly epoch: {
     readonly since: Micros;
     readonly switched: boolean;
@@ -215,7 +218,7 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** True if all live replicas currently hold the same version of every key. */
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
-  /** The time since which lagging replicas have made no progress. Null if no replica lags, or a fault separates them. */
+  /** When the lagging replicas stopped making progress. Null if no replica lags, or if a fault separates the replicas. */
   readonly stuckSince: Micros | null;
   /** Acknowledged CRDT updates that no running replica has. Set only when measuring a subset of keys. */
   readonly lost?: number;

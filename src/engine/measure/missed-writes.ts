@@ -40,7 +40,7 @@ export class MissedWrites {
   private propagation = new Propagation();
   private causes: Causes;
   private lostWrites: LostWrites;
-  /** A delivered message that carries versions and that its replica has not processed yet. */
+  /** A message with key versions that has been delivered to a replica but not yet processed. */
   private arriving: Flight | null = null;
   private switchedOver: ReadonlyMap<number, Micros> = new Map();
   /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
@@ -66,7 +66,7 @@ export class MissedWrites {
     return copy;
   }
 
-  /** True once any service's replicas may miss a write. Until then, this class needs no operations or messages. */
+  /** True if some service's replicas may miss a write. While false, operations and messages need no tracking. */
   get isConcerned(): boolean {
     return this.world.services.some((_, service) => this.mayMiss(service));
   }
@@ -107,8 +107,7 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The log has forked. Attribute the violation to a rollback if the missed write was rolled back, or if the cause
-    // found so far is `bug`, which means that nothing else explains it.
+    // The log has forked, so blame a rollback if the missed write was rolled back or no other cause was found (`bug`).
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -154,11 +153,12 @@ export class MissedWrites {
     if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
-    // Under Raft, log order later decides which version a write replaces, so the lost-write tracker is not told yet.
+    // Under Raft, skip lost-write tracking for now: which version this write replaces depends on its eventual place in
+    // the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // Find the replicas whose versions this write will overwrite. That is the coordinator, if it stores the key
-    // (`keeps`). Otherwise, for a blind write, it is the reachable replicas that store the key.
+    // The write overwrites the coordinator's version, if the coordinator stores the key. If not, a blind write
+    // overwrites the versions on the reachable replicas that store the key.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);
@@ -191,7 +191,7 @@ export class MissedWrites {
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
     if (kind === 'local-read' || kind === 'block-read')
       this.causes.localReads.answered(note.id as OperationId, slot, now);
-    // A handoff deletes hints, which may be a write's last copy, so recheck whether those writes are lost.
+    // A handed-off hint is deleted. It may have been a write's last copy, so check for lost writes.
     if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);
     if (kind !== 'no-hint' && kind !== 'hint-stored') return;
     const version = note.version as VersionId;
@@ -223,7 +223,7 @@ export class MissedWrites {
     this.undone = [...this.undone, ...gone];
   }
 
-  /** Called on a mode switch, which settles each acknowledged write as carried over, superseded or lost. */
+  /** Called on a mode switch. Decides whether each acknowledged write was carried over, superseded or lost. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchedOver = new Map([...this.switchedOver, [service, now]]);
     this.causes.switched(service);

@@ -9,7 +9,7 @@ export interface Outage {
   readonly unanswered: readonly OperationRecord[];
 }
 
-/** A success ends an outage only if at least half of the requests succeed in a window this long that starts with it. */
+/** An outage ends at a successful request only if at least half of all requests succeed for this long afterwards. */
 const RECOVERY_WINDOW: Micros = SECOND;
 
 type IsFailed = (request: OperationRecord) => boolean;

@@ -31,9 +31,9 @@ export interface Carrier {
   waits: Wait | null;
 }
 
-/** The messages that carry one version, as mutable objects. `Packed` is the compact, read-only form of the same data. */
+/** The mutable records of the messages that carry one version. `Packed` is their compact, read-only form. */
 interface Carried {
-  /** Copy-on-write token of the instance that may mutate this record. Others must copy it first. */
+  /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
   readonly pen: object;
   readonly carriers: Carrier[];
 }
@@ -43,7 +43,10 @@ interface Carried {
  * Per message: sender, receiver and flags in one integer, the arrival time, then optional fields.
  */
 type Packed = readonly number[];
-/** Flag: this packed record has its own id and send time. Otherwise it has the previous record's time and its id + 1. */
+/**
+ * Flag bit: the packed record includes its id and send time. If unset, it uses the next id and the same time as the
+ * previous record.
+ */
 const HAS_ID_AND_TIME = 1;
 /**
  * Flag bit in a packed message record. If it is set, the receiver kept a different version instead of the one
@@ -97,7 +100,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** The limit on messages recorded per version and destination. Beyond it, the first two and the latest are kept. */
+/** Maximum messages recorded per version and destination: the first two and the latest. */
 const REPEATS = 3;
 
 export class Propagation {
@@ -178,7 +181,7 @@ export class Propagation {
   }
 }
 
-/** Copies field by field: in V8 a spread gives a different object shape, which slows readers. */
+/** Copies field by field, because in V8 a spread would change the object's shape and slow down property access. */
 function copied(carrier: Carrier): Carrier {
   const { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits } = carrier;
   return { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits };
@@ -205,7 +208,7 @@ function carrierOf({
   };
 }
 
-/** If replica `to` already has `REPEATS` messages recorded, removes the latest of them to make room for a new one. */
+/** Makes room for a new message to replica `to`: if `REPEATS` are already recorded, drops the latest. */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {

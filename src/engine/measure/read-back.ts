@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * Some clients read a fixed delay after another client's write. For each such delay, returns a list with one number per
- * read: how many acknowledged writes it missed. `afterOf` gives a client's delay, or undefined if it has none.
+ * Counts the acknowledged writes that each read missed. Covers only clients that read a fixed delay (`afterOf`) after
+ * another client's write, and groups the counts by that delay.
  */
 export function readBack(
   records: readonly OperationRecord[],

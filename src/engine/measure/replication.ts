@@ -8,7 +8,7 @@ import { branchOf } from './branches.ts';
 export interface ReplicationLag {
   /** Committed entries that the follower has not applied. */
   readonly entries: number;
-  /** How long ago a client got the acknowledgement of the oldest write that this follower has not yet applied. */
+  /** The age of the oldest write that the follower has not applied, counted from its acknowledgement. */
   readonly time: Micros;
 }
 
@@ -30,8 +30,8 @@ export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly Repli
 }
 
 /**
- * Returns how far a replica lags behind its leader, even if it cannot reach that leader. If the log has forked, this is
- * the leader of its own fork. Null if the replica is down or has no such leader.
+ * How far a replica lags behind the leader of its own fork of the log, whether or not that leader is reachable. Null if
+ * the replica is down or has no leader.
  */
 export function lagOf(
   replica: ReplicaView,

@@ -29,8 +29,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * Returns the writes to `service`, invoked at or after `since`, that were rolled back: no replica selected by `counted`
- * has them in memory or on disk. A call between services is reported as the client operation that caused it.
+ * Returns the rolled-back writes to `service` invoked from `since` on: those that no `counted` replica has in memory or
+ * on disk. A service-to-service call is reported as its client's operation.
  */
 export function rolledBack(
   service: Service,

@@ -7,7 +7,7 @@ import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { completionEvent } from '../history/recorder.ts';
 import type { Stamps } from './stamps.ts';
 
-/** The most events (replies and write invocations) in one batch of session guarantee checks, which takes a few ms. */
+/** Maximum number of history events per batch. A full batch takes a few ms to check. */
 const ROUND = 4096;
 
 export class SessionRounds {

@@ -4,13 +4,13 @@ import type { HeldVersion, VersionId } from '../model.ts';
 
 type Stamp = HeldVersion['stamp'];
 
-/** Offset added to timestamps at each protocol switch. Larger than any run's duration. */
+/** Added to timestamps once per protocol switch, so that later writes win. Larger than any run's duration. */
 const ERA = 2 ** 45;
 
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Each version's timestamp. Null means that it is not known yet and that `beforeChange` must run before it is set. */
+  /** Each version's timestamp. Null marks a version that a caller relies on having no timestamp (see `relyOn`). */
   private stamps: ByOperation<Stamp | null>;
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
@@ -30,7 +30,7 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /** Notes that the caller relies on this version having no timestamp. Setting one later calls `beforeChange` first. */
+  /** Ensures that `beforeChange` is called if this version, which has no timestamp yet, later gets one. */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }

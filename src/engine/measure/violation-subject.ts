@@ -30,13 +30,14 @@ export function readerOf(
     return subjectOfOrderConflict(violation, history, orderOf);
   }
   if (second === INITIAL) {
-    // An operation read the initial value after `first` had been observed. It is the target of a real-time edge.
+    // The stale reader saw the initial value after `first` had been observed. Find that reader by following a real-time
+    // edge.
     const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // The operation that revealed the violation (`blame`) is not the one that read stale data. Report as the reader the
-    // operation that read the older version after the newer one had taken effect.
+    // Here `blame` only revealed the violation. The stale reader is the operation that read the older version after the
+    // newer version took effect.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
   }
   return { reader: history.operation(violation.blame), missed: second };

@@ -1,7 +1,4 @@
-/**
- * Finds the replicas that count towards a majority: the voters under Raft, the key's owners under Dynamo. Under Raft it
- * uses the newest membership that the given replicas know; any majority includes one that knows it.
- */
+/** Finds the replicas that count towards a majority: the current voters under Raft, the key's owners under Dynamo. */
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { VoterGroups, Key } from '../model.ts';
 

@@ -24,7 +24,7 @@ export interface World {
     /** The clock drift that leases tolerate, in microseconds per second. */
     readonly driftBound: number;
   }[];
-  /** By client: the run-wide index of the replica that its requests go to. */
+  /** For each client, the global index of the replica that it sends requests to. */
   readonly clientSlots: readonly Slot[];
   /** Tests whether a key is a CRDT or a ledger, which register checks skip. Null if there are no such keys. */
   readonly merges: ((service: string, key: Key) => boolean) | null;
@@ -32,7 +32,7 @@ export interface World {
   readonly shows?: (service: string, key: Key, content: Content) => string;
   /** True if any client makes blind writes. */
   readonly overwrites: boolean;
-  /** The length of the run. If no link is ever healed, convergence time is measured from 10 s before the end. */
+  /** The simulated length of the run. */
   readonly duration: Micros;
 }
 

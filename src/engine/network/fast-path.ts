@@ -16,14 +16,14 @@ export interface FastPathHop {
   readonly delay: Delay;
   /** Extra delay for a link between regions. */
   readonly remote: Micros;
-  /** Random delays come from a hash. This is its precomputed part, which is the same for all messages on this link. */
+  /** The precomputed per-link part of the hash that generates each message's random delay. */
   readonly prefix: number;
 }
 
 const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
   setKey(from, to, classIndex, reason.cause, index);
 
-/** Draws a message's random delay on one link. The message must first be selected by a call to `drawFor`. */
+/** Draws a message's random delay on one link. Call `drawFor` with the message first. */
 const crossing = ({ delay, remote, prefix }: FastPathHop): Micros =>
   unboxed(Math.max(1, sampleDelay(delay, keyedDraw(prefix))) + remote);
 

@@ -8,7 +8,7 @@ import type { FastPathHop } from './fast-path.ts';
 import { distances } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
-/** The classes of message that can have their own link latency. Some replies are classes of their own. */
+/** The message classes that can each have their own link latency, including separate classes for replies. */
 export type LinkLatencyClass =
   | MessageClass
   | 'vote-reply'

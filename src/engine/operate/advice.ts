@@ -59,7 +59,7 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites }: S
   return all;
 }
 
-/** Two configurations count as equally good if their results differ by less than this fraction, as it may be chance. */
+/** Results that differ by less than this fraction count as equal, since the difference may be due to chance. */
 const MARGIN = 0.1;
 const PER_HARM = 2;
 

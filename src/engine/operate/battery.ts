@@ -83,7 +83,10 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   );
 }
 
-/** The host that leads the first service with clients at time `at`, or that service's first host if none leads. */
+/**
+ * The host of the first leader found in a replicated service at time `at`. If there is no leader, returns the first
+ * service's first host.
+ */
 function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: boolean } {
   const simulation = createSimulation(run, { measured: false });
   simulation.runUntil(at - 1);
@@ -98,7 +101,10 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
   };
 }
 
-/** Picks a partition's minority side: `places[0]` plus adjacent places, while it holds at most half of `peers`. */
+/**
+ * Picks the minority side of a partition. Starts with `places[0]`, and adds adjacent places as long as the side holds
+ * at most half of `peers`.
+ */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
   const touches = ({ sites }: Place): boolean => {

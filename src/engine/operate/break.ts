@@ -21,8 +21,8 @@ interface Trial {
 
 const GRAIN: Micros = 100_000;
 /**
- * A random fault starts between `FIRST` and `LAST_START`, by when a leader has been elected, and lasts at most
- * `LONGEST`. The run goes on until `END`, so that the replicas can converge after the last repair.
+ * A random fault starts between `FIRST` (after the first election) and `LAST_START`, and lasts at most `LONGEST`. The
+ * run continues until `END`, so that the replicas can converge.
  */
 const [FIRST, LAST_START, LONGEST, END] = [2 * SECOND, 3 * SECOND, 6 * SECOND, 12 * SECOND];
 const FAULTS_MAX = 4;
@@ -98,7 +98,7 @@ function drawFaults(
   return [...faults.values()];
 }
 
-/** The interval between one client's requests in the runs generated to search for an outage. */
+/** When searching for an outage, each client sends requests at this interval. */
 const RETRY = 5 * GRAIN;
 
 /** Generates simultaneous client requests. Unless the goal is an outage, they share a key, to provoke a conflict. */
@@ -158,9 +158,8 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Removes faults and requests, and shortens faults, while the run still meets `goal`. For an outage, all cuts share one
- * time span and a client keeps all its requests or none. Otherwise an idle gap or two failovers could pass for one
- * outage.
+ * Shrinks a failing run to fewer requests and fewer, shorter faults. For an outage, it shortens all faults together and
+ * drops whole clients, so that idle time or two failovers cannot pass for an outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -195,7 +194,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   }
   if (goal === 'outage') {
     shorten(() => true, ['to']);
-    // Remove the requests that were never sent or had not finished.
+    // Remove unneeded requests, but keep all that finished: the count of finished requests must not change.
     dropRequests(reached(trial)!.requests);
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;

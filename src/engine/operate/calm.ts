@@ -1,4 +1,6 @@
-/** Prepares a run for fault injection: removes its faults and builds requests for clients that have no workload. */
+/**
+ * Builds the fault-free baseline of a run for fault injection, and supplies requests for clients that have no workload.
+ */
 import { SECOND } from '../model.ts';
 import type { Change, Micros } from '../model.ts';
 import { keyActForms, payeesOf, refusedBy } from '../scenario/key-operations.ts';
@@ -36,7 +38,8 @@ export function calmOf(given: Run): Calm {
   const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
-  // Disable a few faults with one setting each, since embedding a modified scenario would lengthen the share link.
+  // If there are few faults, disable each with a setting. That gives a shorter share link than embedding a modified
+  // scenario.
   if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));

@@ -10,7 +10,7 @@ import { TICK } from './targets.ts';
 import { whyWithinReach } from './unanswered.ts';
 import type { Watch } from './watch.ts';
 
-/** By kind of fault: the causes of consistency violations that can be blamed on it. */
+/** Maps each kind of fault to the ways in which it can cause a consistency violation. */
 const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>> = {
   cut: ['cut', 'lost-hint', 'rollback'],
   block: ['cut', 'lost-hint', 'rollback'],
@@ -32,8 +32,8 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
     return measures.violations.some(
       ({ time, cause }) => isBetween(time) && VIOLATION_CAUSES[fault.kind]?.includes(cause.kind),
     );
-  // Suspicion alerts are matched to faults separately, not by this function. The remaining alerts are about lag or
-  // failed requests, which clock skew cannot cause because it drops no messages.
+  // Suspicion alerts are matched to faults elsewhere. Clock skew drops no messages, so it cannot explain an alert about
+  // lag or failed requests.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
   // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
   if (name === 'lag') return raised - watch.ticks[raised / TICK]!.lag > fault.at - SECOND;

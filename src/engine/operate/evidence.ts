@@ -24,8 +24,8 @@ export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
   /**
-   * The times, in ascending order, at which messages were lost, rerouted and so on, keyed by service and `Mishap`.
-   * Unlike the records per request, these include heartbeats.
+   * When each kind of `Mishap` occurred in each service, in ascending order. Unlike `requests`, this also covers
+   * heartbeats.
    */
   private readonly times = new Map<string, Micros[]>();
 

@@ -39,7 +39,10 @@ export interface SiteImpact {
   readonly longestOutage: Micros;
 }
 
-/** A period in which host `by` suspected the hosts in `of`. `of` is empty if a leader merely lost its majority. */
+/**
+ * A period in which the host `by` suspected that other hosts (`of`) had failed. The list is empty if `by` was a leader
+ * that stepped down after losing its majority.
+ */
 export interface HostSuspicion {
   readonly by: string;
   readonly of: string[];
@@ -58,7 +61,10 @@ export interface Incident {
   readonly wrong: number;
   readonly unanswered: number;
   readonly inconsistent: number;
-  /** Not counted in `requests`: those awaiting admission (`waiting`) and those a busy client never sent (`skipped`). */
+  /**
+   * Requests that are still awaiting admission. Like `skipped` (never sent, as the client was busy), they are not
+   * counted in `requests`.
+   */
   readonly waiting: number;
   readonly skipped: number;
   readonly classes: Readonly<Record<IncidentClass, number>>;
@@ -81,7 +87,7 @@ export interface Incident {
   /** Number of writes lost to a crash rather than to a write conflict. */
   readonly lostInCrashes: number;
   readonly longestLeaderless: Micros | null;
-  /** The longest outage that the network did not force: the replica could reach everything its requests needed. */
+  /** The longest outage during which the replica could still reach every peer that it needed. */
   readonly longestAvoidableOutage: Micros;
   /** The p99 latency of successful requests. */
   readonly p99: Micros | null;

@@ -41,7 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** Per service and replica, the sampled states of other replicas that it has not yet reached, oldest first. */
+  /** The sampled states that each replica has yet to catch up with, oldest first. Indexed by service, then replica. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 

@@ -27,8 +27,8 @@ interface Message {
 }
 
 /**
- * The leader's messages that make a follower restart its election timer. They do not if their term is old, or if they
- * belong to a different epoch (each forced takeover starts one).
+ * The message kinds that reset a follower's election timer, provided that they match its term and epoch. Each forced
+ * takeover starts a new epoch.
  */
 const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
@@ -39,7 +39,7 @@ export class Suspicions implements Observer {
   private readonly replicas: () => readonly ReplicaView[];
   /** The leader that each replica last followed. The entry is removed once the replica suspects that leader. */
   private readonly followed = new Map<Slot, Slot>();
-  /** By receiver and sender: the send time of the latest message that showed the sender to be alive. */
+  /** `heard[receiver][sender]` is the send time of the latest message that showed the sender to be alive. */
   private readonly heard: Micros[][];
 
   constructor(connectivity: Connectivity, replicas: () => readonly ReplicaView[]) {
@@ -111,8 +111,8 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // No fault separates follower `by` from its leader `of`. The suspicion is still justified if that leader stepped
-    // down because a fault cut it off from its majority.
+    // A follower (`by`) is also right to suspect a reachable leader (`of`) that stepped down because a fault cost it
+    // its majority.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );

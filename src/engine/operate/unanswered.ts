@@ -17,7 +17,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Failure reasons that mean the system was unavailable. Any other means that a business limit refused the request. */
+/** Failure reasons that count as unavailability. All other reasons count as hitting a business limit. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -66,7 +66,8 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // Also check the quorum size given in the reply, since an adaptive policy may have raised it above the mode's.
+    // An adaptive policy may require a larger quorum than the mode does, so also check the quorum size given in the
+    // reply.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -112,8 +113,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if `mishap`, such as a full queue, dropped messages shortly before or during the request. False if an election
-  // was in progress while a replica was unreachable, since that explains the failure better.
+  // True if `mishap`, such as a full queue, dropped messages around the time of the request. An election with an
+  // unreachable replica takes precedence as the cause.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

@@ -90,7 +90,7 @@ export interface ChecklistAnswer {
 export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
   (requests - unanswered) / (requests + waiting || 1);
 
-/** Returns the site with the lowest fraction of requests answered, or the whole run (`site` null) if that is lower. */
+/** Returns the lowest availability (`share`) among the sites and the run as a whole. `site` is null for the whole run. */
 export const worstSiteOf = (incident: Incident) =>
   [
     ...incident.sites.map(({ site, requests, unanswered }) => ({

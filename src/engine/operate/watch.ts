@@ -28,7 +28,7 @@ export interface TickSample {
 export class Watch {
   readonly simulation: Simulation;
   readonly ticks: TickSample[] = [{ lag: 0, backlog: [], isSlowed: false }];
-  /** The reason for each request that went unanswered because its replica could not reach another replica or service. */
+  /** Requests left unanswered because another replica or service was unreachable, each with its reason. */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
   connectivity!: Connectivity;
   suspicions!: Suspicions;

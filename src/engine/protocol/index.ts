@@ -1,4 +1,4 @@
-/** The registry of all protocols. The app does not load it while only Raft is needed. */
+/** The registry of all protocols. The app loads this module only when Raft alone is not enough. */
 import type * as v from 'valibot';
 import { dynamo } from './dynamo/record.ts';
 import { nakamoto } from './nakamoto/record.ts';

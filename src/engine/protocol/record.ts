@@ -120,7 +120,10 @@ export interface RunningRecord {
     key: Key,
     joined: readonly ReplicaId[],
   ) => readonly ReadWriteAbility[];
-  /** An upper bound on this replica's staleness. Null if it is too stale to serve; undefined if that is not tracked. */
+  /**
+   * Upper bound on this replica's staleness. Null if too stale to serve requests; undefined if staleness is not
+   * tracked.
+   */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
   /** For log-based protocols: true if replicas serve reads locally, so they may be stale. */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
@@ -132,9 +135,12 @@ export interface RunningRecord {
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /** The new configuration for a replica that already runs this protocol and keeps its state. Null if unchanged. */
+  /**
+   * The new setup for a replica that already runs this protocol and so keeps its state. Null if its configuration does
+   * not change.
+   */
   readonly again: Successor | null;
-  /** Builds the setup of a replica that switches from another protocol, based on the data that it held (`versions`). */
+  /** Builds the setup of a replica that switches from another protocol. `versions` is the data that it held. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
@@ -161,7 +167,7 @@ export interface ProtocolRecord<Settings extends object = object>
    * traffic. By default, a heartbeat costs one message per peer and a request one round trip per replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
-  /** An upper bound on the time that the replicas need to converge without faults, as their own clocks measure it. */
+  /** Maximum time that the replicas need to converge without faults, measured on their own clocks. */
   readonly settles: (setup: ProtocolSetup) => Micros;
   /** Returns `config` with new read and write consistency levels. Absent if the protocol has none. */
   readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;
@@ -169,7 +175,7 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly hasVoters?: true;
   /** The versions that a replica hands to the next protocol at a mode switch. */
   readonly leave: (was: ReplicaView, setup: ProtocolSetup) => readonly HeldVersion[];
-  /** Builds the replicas at a mid-run switch to this protocol. If absent, a run cannot switch to it. */
+  /** Sets up the replicas when a run switches to this protocol. If absent, such a switch is not supported. */
   readonly enter?: (setup: ProtocolSetup, at: Micros) => Entering;
 }
 

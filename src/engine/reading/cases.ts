@@ -11,7 +11,9 @@ import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/** The most cases (operations or accounts behind a metric) listed per kind, and the most operations listed per case. */
+/**
+ * Limits the listing of what a metric counted: at most this many cases of each kind, and this many operations per case.
+ */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -28,7 +30,7 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** The operations in this case (one occurrence counted by a metric). Empty if it is about an account's balance. */
+  /** The operations involved in this case. Empty if the case concerns only an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** If this case is an overdraft, the account's balance before the payments that overdrew it. */
@@ -42,7 +44,7 @@ export interface CaseGroup {
   /** The number of cases in the group. Like `amount`, it covers all of them, even those left out of `listed`. */
   readonly count: number;
   readonly amount: number;
-  /** The cases to list: first those that involve a request by the user or a script, then the rest in time order. */
+  /** The cases to list. Those that involve a user's or scripted request come first; the rest follow in time order. */
   readonly listed: readonly Case[];
 }
 

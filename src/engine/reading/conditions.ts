@@ -3,7 +3,10 @@ export type ReadingValue = number | string | boolean | null;
 
 export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
-/** Compares a named metric with a literal or another metric. A string names a metric unless it is in `OUTCOMES`. */
+/**
+ * Compares a metric with a literal or another metric. A string on the right is a metric's name, unless it is in
+ * `OUTCOMES`.
+ */
 export type Condition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];

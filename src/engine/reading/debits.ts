@@ -7,7 +7,7 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/** Step limit of the search for which payments were really debited. The search branches at every unknown outcome. */
+/** Step budget for working out which payments were debited. Each unknown outcome makes the search branch. */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>
@@ -17,8 +17,8 @@ const changeBy = (one: OperationRecord): number =>
   one.op.f === 'update' && one.op.change.kind === 'add' ? amountOf(one.op.change) : -paidBy(one);
 
 /**
- * The rupees that `client`'s payments took out of a wallet between its initial balance (`first`) and its `newest`
- * version. Returns null if the history does not determine a single amount.
+ * The rupees debited from a wallet by `client`, or null if the history leaves that unclear. `first` is the wallet's
+ * initial balance and `newest` its latest version.
  */
 function takenFrom(
   client: number,
@@ -51,7 +51,7 @@ function takenFrom(
   return found.size === 1 ? [...found][0]! : null;
 }
 
-/** The rupees of this client's payments that are reflected in the newest balance held by any running replica. */
+/** How many rupees of this client's payments have been deducted from the newest balance on any running replica. */
 export function debited(
   run: Simulation,
   { service, key, client }: ScenarioFocus & { client: string },

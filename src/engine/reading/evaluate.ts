@@ -22,7 +22,7 @@ export const measurementsIn = (reading: Operand): readonly Measurement[] => {
 export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
   strategy !== undefined || mode !== undefined;
 
-/** True if any of these metrics needs this simulation to be created with the `measured` option. */
+/** True if any of these metrics requires the simulation's `measured` option. */
 export const isObserved = (readings: readonly Reading[]): boolean =>
   readings
     .flatMap(measurementsIn)
@@ -34,7 +34,10 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/** Returns the same run under another mode or strategy (a named set of settings, which takes precedence). */
+/**
+ * Returns the same run under another mode or strategy. A strategy is a named set of settings that override the run's
+ * own.
+ */
 export function otherRun(
   { strategy, mode }: OtherRun,
   { run, scenario }: Pick<Simulation, 'run' | 'scenario'>,
@@ -52,7 +55,7 @@ export function otherRun(
   };
 }
 
-/** Returns a simulation under the `mode` or `strategy` that `measurement` asks for, at the same time as `simulation`. */
+/** Simulates the same run under the measurement's `mode` or `strategy`, up to the time of `simulation`. */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -93,7 +96,10 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
   }
 }
 
-/** Returns a function that provides and caches the reruns, under another mode or strategy, that some metrics need. */
+/**
+ * Some metrics need the run simulated again under another mode or strategy. Returns a function that creates each rerun
+ * once and caches it.
+ */
 function sharedRuns(readings: readonly Reading[]): OtherRuns {
   const runs = new Map<string, Simulation>();
   const keyOf = ({ strategy, mode }: OtherRun): string => JSON.stringify([strategy, mode]);

@@ -51,7 +51,7 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 const finished = (run: Simulation, filter: Filter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/** Returns the stale reads of register keys, and a function `by` that gives how long a read's value had been stale. */
+/** Returns the stale reads of registers. `by(read)` gives how long the value had been out of date. */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
   const reads = selectOperations(run, filter).filter(
@@ -76,7 +76,10 @@ const contents = (run: Simulation, filter: ReplicaFilter) =>
     }),
   );
 
-/** Returns the value that each selected key would converge to. Null if none is selected or one has no running replica. */
+/**
+ * Returns the value that each selected key would converge to. Null if no key is selected, or if any key has no running
+ * replica.
+ */
 export function storedAt(run: Simulation, filter: ReplicaFilter) {
   const keys = keysOf(run, filter);
   if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0)) return null;
@@ -138,8 +141,8 @@ export const OBSERVED: readonly Measure[] = [
 ];
 
 /**
- * For each measure, the function that computes it on `run`. `own` is the run that asked for the metric. The two differ
- * when the metric is about another mode or strategy.
+ * Each measure's implementation, evaluated on `run`. `own` is the original run, which differs from `run` when the
+ * metric refers to another mode or strategy.
  */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;

@@ -7,7 +7,10 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/** Activating a policy rule counts as needless if, without the policy, no request fails within this time afterwards. */
+/**
+ * A policy rule fired needlessly if the same run without the policy has no failed request within this time of the
+ * firing.
+ */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;
@@ -62,13 +65,12 @@ export function countVerdicts(
   for (const { service, replica, changes } of changesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);
     const own = outagesOf(failuresAt(run, service, replica));
-    // `without` holds the failure times of a run without the policy. Keep those that coincide with an outage in the run
-    // with the policy (`own`), since the policy prevented the rest.
+    // Keep the failures that happen both without the policy (`without`) and with it (`own`).
     const inBoth = without.filter((at) =>
       own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
     );
     let isBlind = false;
-    // Loop over the periods with no active policy rule. Each lasts until the next entry in `changes`, if any.
+    // Loop over the periods in which no policy rule was active.
     for (const [index, start] of [{ time: 0, rule: null }, ...changes].entries()) {
       if (start.rule) continue;
       const end = changes[index]?.time ?? Infinity;

@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric that returns the largest `size(read, since)` over all reads. `since` is the read at which the same
- * client first saw the value that it held just before `read`.
+ * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the read in which the client first saw
+ * its previous value.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

@@ -26,7 +26,7 @@ export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
   return times.at(moment === 'heal' ? -1 : 0) ?? Infinity;
 }
 
-/** Builds a predicate for the filter fields about a multi-step payment's stage and calls. */
+/** Builds a predicate that tests a multi-step payment's stage and calls against `filter`. */
 function flowTest(simulation: Simulation, filter: Filter): (one: OperationRecord) => boolean {
   const { stage, applied = [], notApplied = [], duplicated } = filter;
   if (!(stage ?? filter.applied ?? filter.notApplied ?? duplicated)) return () => true;

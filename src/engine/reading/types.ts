@@ -126,8 +126,8 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
   /**
-   * Counts the decisions of an adaptive policy that were needless, late or blind, as `verdict` selects. They are judged
-   * against the same run under `strategy`, which has no policy.
+   * Counts an adaptive policy's mistakes: acting without need, acting late, or missing an outage (`blind`). The
+   * baseline is the same run under `strategy`, which has no policy.
    */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
@@ -145,7 +145,10 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
 
 export type Measure = keyof Parameters;
 
-/** Measures a metric on a rerun with this `strategy` or `mode`, if one is set. The seed and interventions are kept. */
+/**
+ * If a field is set, the metric is measured on a rerun with that strategy or mode, using the same seed and
+ * interventions.
+ */
 export interface OtherRun {
   readonly strategy?: string;
   readonly mode?: Mode;
@@ -160,7 +163,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** Only for `times`: names a metric whose user-editable `price` is an extra factor in the product. */
+      /** Only for `times`: also multiply by the `price` of the metric with this name. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

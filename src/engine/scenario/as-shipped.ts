@@ -38,7 +38,7 @@ const explicitPaths = (settings: ServiceSettings): readonly string[] =>
     pathsOf(name, { ...settings, own: protocolSettingsOf(settings, name) }),
   );
 
-/** The modes whose defaults a run needs: `mode`, and one mode of each other protocol that it could switch to. */
+/** The modes that a run needs defaults for: `mode` itself, plus one mode per other protocol in case the run switches. */
 function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>
     mode in modes ? [] : Object.keys(modes).slice(0, 1),

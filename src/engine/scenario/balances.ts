@@ -32,7 +32,7 @@ export interface AccountBook {
   /** The service that holds the account. */
   readonly home: string;
   readonly key: Key;
-  /** Initial balance in rupees. `balance` is the current one. */
+  /** The account's initial balance, in rupees. */
   readonly first: number;
   readonly balance: number;
   /** How each payment was posted to the account, by the client's operation id. */
@@ -120,8 +120,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // Whether payment `id` may still be booked. Card payments and bank transfers always may, because they are
-      // retried. A wallet payment may only if some replica still has it.
+      // Card payments and bank transfers are retried, so they can always still reach the ledger. A wallet payment can
+      // reach it only if some replica still has the payment.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

@@ -61,8 +61,7 @@ export interface SimulationOptions {
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly Observer[];
   /**
-   * The time at which the run ends, overriding the scenario's duration. Convergence time is normally measured from the
-   * heal; if no fault heals, it is measured from 10 s before this end.
+   * Overrides the scenario's duration. If no fault heals, convergence is measured over the last 10 s before this time.
    */
   readonly end?: Micros;
   /** False disables the measures and the event log, to benchmark their cost. */

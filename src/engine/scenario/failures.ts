@@ -1,8 +1,11 @@
-/** Generates faults for any scenario: isolated or separated data centres, a slow replica, or a network storm. */
+/**
+ * Generates faults for any scenario: network partitions around or between data centres, a slow replica, or a network
+ * storm.
+ */
 import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
-/** A data centre: a region if the scenario has several, or else a site. It has at least one host. */
+/** A data centre with at least one host. It is a region if the scenario has several regions, otherwise a site. */
 export interface Place {
   readonly id: string;
   readonly sites: readonly string[];
@@ -18,7 +21,9 @@ export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm';
 
 export interface GeneratedFailure {
   readonly kind: FailureKind;
-  /** Ids of the affected data centres: one if it is isolated, two if they are separated, otherwise none. */
+  /**
+   * Ids of the affected data centres: one that is cut off, or a pair cut off from each other. Empty for other failures.
+   */
   readonly places: readonly string[];
   readonly interventions: readonly Intervention[];
 }

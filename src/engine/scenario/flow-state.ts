@@ -1,4 +1,4 @@
-/** Reads from the replicas' state each multi-step payment's stage, and the effects of its calls on other services. */
+/** Inspects replica state to find how far each multi-step payment has got, and what its service calls did. */
 import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
@@ -73,7 +73,7 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
     const stage = stageOf(one);
     return stage !== null && !hasEnded(tableOf(one.service, one.op.key)!, stage);
   };
-  /** The effect of the payment's call `name`; null if the payment has no such call. */
+  /** What the called service did with the payment's call named `name`. Null if there is no such call. */
   const effectOf = (one: OperationRecord, name: string): CallEffect | null => {
     const { calls = {} } = (one.op.f === 'update' && tableOf(one.service, one.op.key)) || {};
     const step = Object.keys(calls).indexOf(name);

@@ -20,7 +20,7 @@ export interface TrailCall
   readonly amount: number;
   /** True if the key that this call acts on holds an amount of money. */
   readonly isMoney: boolean;
-  /** True if the payment moved on without this call's reply, and has not since settled or undone the call. */
+  /** True if the payment stopped waiting for this call's reply and never followed up on the call. */
   readonly isAbandoned: boolean;
   /** Time of the next retry; null if the caller is not waiting for this call. */
   readonly retryAt: Micros | null;

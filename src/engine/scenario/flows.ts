@@ -28,8 +28,8 @@ export interface Flows {
   readonly checking: () => readonly ClientId[];
   readonly seen: (service: string) => FlowsSeen;
   /**
-   * Returns the payments between banks, with a check that money is conserved. Null if no service routes such payments.
-   * The UI calls `seen` instead of this.
+   * Returns the payments between banks and a check that money is conserved. Null if the scenario has no interbank
+   * service.
    */
   readonly payments: () => PaymentsView | null;
 }

@@ -55,8 +55,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * `was` and `is` are the key groups before and after a migration. Appends to `settings` the conflict resolution
- * (`join`) settings that they need in order to stay valid after it.
+ * Appends `join` settings so that each key group resolves conflicts as it did before the scenario was migrated. `was`
+ * and `is` are the key groups before and after the migration.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -13,7 +13,10 @@ type Join = NonNullable<Kind['join']>;
 
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
-/** Counts each CRDT key's acknowledged updates that replicas lack. `combine` reduces their contents to one count. */
+/**
+ * For each CRDT key, counts the acknowledged updates missing from the replicas. `combine` derives that count from the
+ * replicas' contents.
+ */
 function lacking(
   simulation: RunSource,
   combine: (
@@ -47,7 +50,7 @@ function lacking(
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-/** Counts acknowledged CRDT updates that replicas lack: for each key, the most that one replica lacks, summed. */
+/** Counts missing acknowledged CRDT updates. Each key is counted on the replica that lacks the most. */
 export const missingIn = (simulation: RunSource): number =>
   sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 

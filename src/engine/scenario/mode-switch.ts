@@ -22,14 +22,14 @@ function migrateVersions(
     const kind = kindOf(key);
     const held = versions.find((version) => version.key === key);
     const value = held?.value ?? { id: INITIAL, ...kind.initial(initial[key]!) };
-    // Give a never-written key a version with timestamp zero. Any timestamp would do, since CRDTs ignore it.
+    // A key that was never written gets a placeholder timestamp, which CRDTs ignore.
     const version = held ?? { key, stamp: [0, 0] as const };
     return { ...version, value: { ...value, ...kind.move!(value, moving) } };
   });
   return [...others, ...own];
 }
 
-/** Builds the conversion of replica state for a mode switch at time `at`. `service` already has the new mode. */
+/** Returns the function that moves a replica to a new mode at time `at`. `service` must already have the new mode. */
 export type ModeSwitch = (
   parts: FullEngineParts,
   service: ResolvedService,

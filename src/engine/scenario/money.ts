@@ -1,4 +1,4 @@
-/** Accounts for all money, by comparing the banks' postings with each payment's stage at the payment switch. */
+/** Tracks where all the money is, by reconciling the banks' account entries with the payment switch's records. */
 import { KINDS } from '../datatypes/index.ts';
 import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
 import type { Posting } from '../datatypes/account/record.ts';
@@ -74,7 +74,7 @@ export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
 const running = (replicas: readonly ReplicaView[], service: number): readonly ReplicaView[] =>
   onSurvivingBranch(replicas.filter((replica) => replica.service === service && replica.state));
 
-/** The service's replica that has applied the most; undefined if all are down. */
+/** The service's replica with the highest applied log index; undefined if all its replicas are down. */
 function furthestReplica(
   replicas: readonly ReplicaView[],
   service: number,
@@ -86,8 +86,8 @@ function furthestReplica(
 }
 
 /**
- * Returns the leader, provided that no other replica has applied more of the log. A follower is never returned, because
- * a crashed replica may have applied more than it has.
+ * Returns the leader, unless another running replica has applied more of the log. Never returns a follower, which might
+ * be behind a crashed replica.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
@@ -143,7 +143,10 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
     (service) => furthestReplica(replicas, service),
   );
 
-/** Totals the banks' money. `bankerOf` picks the replica to read for each bank, `callerOf` for each payment service. */
+/**
+ * Totals the money in all banks. `bankerOf` picks which replica of a bank to read; `callerOf` does the same for a
+ * payment service.
+ */
 export function moneyBy(
   scenario: Scenario,
   bankerOf: LedgerReplicaOf,

@@ -1,4 +1,4 @@
-/** The parts of the full engine, with every protocol. plain-parts.ts has the Raft-only subset that loads first. */
+/** The components of the full engine, including all protocols. A Raft-only subset (plain-parts.ts) loads first. */
 import { Interception } from '../kernel/interception.ts';
 import { Streams } from '../kernel/streams.ts';
 import { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';

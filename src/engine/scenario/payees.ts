@@ -2,7 +2,7 @@ import type { Key } from '../model.ts';
 import { payeesOf } from './key-operations.ts';
 import type { Scenario } from './types.ts';
 
-/** Returns a service's payee keys that equal `payee` or, failing that, start with it. */
+/** Finds a service's payee keys: the exact match for `payee` if there is one, or else all keys with that prefix. */
 export type PayeesNamed = (service: string, payee: Key) => readonly Key[];
 
 /** Returns a cached payee lookup, since many clients name the same few payees. */

@@ -13,8 +13,8 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // Find a payer whose bank account cannot take part in the payment. The account's data type must remember operation
-  // results (`told`) and support every action that the payment calls.
+  // Find a payer whose account has an unsuitable data type. The type must remember operation results (`told`) and
+  // support every action that the payment calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
@@ -69,7 +69,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     );
     if (unknownCallee !== undefined)
       return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
-    // Reject a rate limit (`capacity`) on a card issuer: a terminal would take a throttled request for a decline.
+    // A card issuer must not have a rate limit (`capacity`), because a terminal would mistake throttling for a declined
+    // payment.
     const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
       .map(bankOf)

@@ -25,9 +25,12 @@ export interface PaymentTally {
   readonly paidLate: number;
   /** The number of payments that were pending at first, and were later refunded or never debited. */
   readonly returnedLate: number;
-  /** When the coordinator last got a bank's final reply about a payment that its client saw as pending; 0 if never. */
+  /** The last time that a bank's reply resolved a pending payment; 0 if that never happened. */
   readonly lastKnownAt: Micros;
-  /** Counts of payments not involving the failing `bank`, since a call to it first timed out. Null if no call has. */
+  /**
+   * Counts the payments that do not involve the failing `bank`, starting at that bank's first timeout. Null if no bank
+   * has timed out.
+   */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })
     | null;
@@ -66,7 +69,7 @@ export interface TrackedPayment extends Pick<
    * bank.
    */
   readonly againAt: Micros | null;
-  /** When the service that coordinates the banks learned the outcome. Null if it has not yet, or called no bank. */
+  /** When the payment's coordinator learned the outcome. Null if still unknown, or if no bank was called. */
   readonly knownAt: Micros | null;
 }
 

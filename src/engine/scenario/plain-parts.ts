@@ -44,7 +44,10 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeSwitch;
   readonly policies: typeof policies;
-  /** `measuresIn` computes a run's metrics for some of its keys. `looksAt` tells if each replica would serve a read. */
+  /**
+   * `measuresIn` computes a run's metrics for a subset of its keys. `looksAt` predicts how a replica would answer a
+   * read.
+   */
   readonly partly: {
     readonly measuresIn: typeof measuresIn;
     readonly looksAt: typeof readStatusAt;

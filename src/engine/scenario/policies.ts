@@ -35,7 +35,7 @@ export const policies = {
 
   Log: PolicyLog,
 
-  /** Copies the protocol `record` so that `powers` (which replicas can read and write) obeys the active policy rules. */
+  /** Returns a protocol record whose `powers` (which replicas can read and write) reflect the active policy rules. */
   inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
     const { powers } = record;
     const rules = replicas.map(({ state }) => ruleOf(state));

@@ -42,7 +42,7 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
   );
 }
 
-/** True if no other setting or mode switch has overridden any part of `strategy` (a named group of settings). */
+/** True if `strategy` (a preset of settings) still applies in full: no other setting or mode switch overrides it. */
 function isInForce(played: Played, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;
@@ -95,7 +95,7 @@ function isUndermined(name: InvariantName, before: Scenario, played: Played, id:
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
-  // A replicated log orders all changes, so conflict resolution settings cannot break an invariant if `isLogged`.
+  // With a replicated log, writes never conflict, so the conflict resolution settings do not matter.
   const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
   if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);
   if (name === 'not-below-zero')

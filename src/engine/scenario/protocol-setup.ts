@@ -9,7 +9,7 @@ import type { Scenario } from './types.ts';
 
 const nothingRuns = (): number => 0;
 
-/** Builds a protocol's configuration for a service. Running it needs `draw` and `kindOf`; validating, only `kindOf`. */
+/** Builds a protocol's configuration for a service. `draw` may be omitted if the configuration will only be validated. */
 export function protocolSetup(
   service: ResolvedService,
   { sites, hosts, clients }: Pick<Scenario, 'sites' | 'hosts' | 'clients'>,

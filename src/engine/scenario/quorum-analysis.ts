@@ -24,7 +24,10 @@ export interface LevelRequirement {
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** One replica of a key, and whether it is in the write and read quorums chosen to overlap least. */
+/**
+ * One replica of a key. `write` and `read` say whether it is in each quorum, for the pair of quorums that overlap
+ * least.
+ */
 export interface QuorumReplica {
   readonly host: string;
   readonly region: string;
@@ -57,7 +60,7 @@ export interface CutAbility {
 
 export interface ReplicationFactor {
   readonly count: number;
-  /** The largest possible replication factor: the number of hosts, in total or in the smallest region. */
+  /** The maximum replication factor: the number of hosts, or the smallest region's if the factor is per region. */
   readonly most: number;
   readonly where: 'anywhere' | 'every-region';
 }
@@ -67,7 +70,7 @@ export interface QuorumAnalysis {
   readonly copies: readonly QuorumReplica[];
   readonly write: LevelRequirement;
   readonly read: LevelRequirement;
-  /** The fewest replicas that a write quorum and a read quorum share, unless a sloppy quorum uses fallbacks. */
+  /** The minimum overlap between a write quorum and a read quorum. Not guaranteed if a sloppy quorum uses fallbacks. */
   readonly shared: number;
   /**
    * The number of replicas that a read and a write must have in common if both start in the same region. With LOCAL

@@ -19,7 +19,10 @@ interface LiveQueries {
   readonly steady: (slot: Slot) => Micros;
 }
 
-/** Returns a function that predicts how a replica would answer a read of `key` now (null if it would refuse). */
+/**
+ * Returns a function that predicts a replica's reply to a read of `key` now. The prediction is null if the replica
+ * would refuse.
+ */
 export function readStatusAt(
   { record, ground: setup }: ActiveProtocol,
   key: Key,

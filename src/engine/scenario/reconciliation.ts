@@ -47,7 +47,7 @@ export interface Reconciliation {
   readonly covered: number;
 }
 
-/** If a payment is accepted within this time before a batch, it may go into the next batch without counting as late. */
+/** A payment accepted this shortly before a batch may wait for the next batch without counting as late. */
 const BATCH_GRACE: Micros = 1_000_000;
 
 export function paymentAmountOf({ op }: OperationRecord): number {
@@ -121,7 +121,7 @@ export function reconcile(
 export const rupeesOf = (conflicts: readonly Conflict[]): number =>
   sum(conflicts.map(({ rupees }) => rupees));
 
-/** True if the terminal's reply says that it approved this sale offline. */
+/** True if the payment terminal approved this sale offline, according to its reply. */
 export const wasOffline = ({ id, reply }: OperationRecord): boolean =>
   paymentsOf({ data: null, is: reply?.is ?? [] }).some(
     (sale) => sale.id === id && sale.stage === 'offline',

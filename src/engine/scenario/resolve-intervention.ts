@@ -159,7 +159,7 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home } = scenario.clients[client]!;
-      // A client moved back to its original host returns to its original site, which may differ from the host's.
+      // A client that moves back to its original host also returns to its own original site, not the host's site.
       const place = position(scenario.sites, host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

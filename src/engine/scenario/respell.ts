@@ -57,8 +57,8 @@ function referencesOf(scenario: UnknownFields): References {
 }
 
 /**
- * Rewrites each id that `data` refers to, so that it is spelled as in its declaration (e.g. in letter case). `field` is
- * the name of the field whose value is `data`.
+ * Respells each id reference in `data` to match its declaration, e.g. in letter case. `field` is the property that
+ * holds `data`.
  */
 function withReferences(data: unknown, references: References, field = ''): unknown {
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;
@@ -73,7 +73,9 @@ function withReferences(data: unknown, references: References, field = ''): unkn
   );
 }
 
-/** Normalizes the spelling of an operation specific to a data type (`act`), which the schema does not cover. */
+/**
+ * Normalizes the spelling of an `act` (a datatype-specific operation), whose name and fields the schema does not list.
+ */
 function respelledAct(act: UnknownFields, references: References): UnknownFields {
   const forms = Object.values<Kind>(KINDS).flatMap(({ acts = [] }) => acts);
   const name = matcher(forms.map((form) => form.name))(String(act['name']));
@@ -117,7 +119,10 @@ const respelledSettings = (
     ? settings.map((setting) => respelledSetting(setting, scenario, references))
     : settings;
 
-/** Normalizes a scenario's spelling without validating it. `data` must be at most `LIMITS.depth` deep. */
+/**
+ * Converts a hand-typed scenario to canonical spelling, without validating it. `data` must not nest deeper than
+ * `LIMITS.depth`.
+ */
 export function respelledScenario(data: unknown): unknown {
   const shaped = respelled(scenarioSchema, data);
   if (!isFields(shaped)) return shaped;

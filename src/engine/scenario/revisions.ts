@@ -17,7 +17,7 @@ interface Played {
   readonly services: readonly ResolvedService[];
 }
 
-/** Returns a predicate: does the engine bug fix called `name` change the behaviour of any service in a run? */
+/** Returns a function that tests whether a run is affected by the engine bug fix called `name`. */
 const corrected =
   (name: string) =>
   ({ scenario, services }: Played): boolean =>
@@ -70,7 +70,10 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
   return [...asked].some(([key, most]) => most > GUARANTEED_ENTRIES && isSized(kindOf(key)));
 }
 
-/** Behaviour changes between engine revisions. `since` is the first to have one; `meets` tests if it affects a run. */
+/**
+ * Changes in engine behaviour. `since` is the revision that introduced a change, and `meets` tests whether the change
+ * affects a given run.
+ */
 const DIFFERENCES = {
   /** Since engine revision 2, moving a client to another host (`move`) also relocates it to that host's site. */
   'moved-phones': { since: 2, meets: ({ acts }) => acts.some(({ kind }) => kind === 'move') },
@@ -105,7 +108,7 @@ const DIFFERENCES = {
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /** Since revision 4, with the real systems' defaults, Dynamo sends hints on a timer, not when their replica returns. */
+  /** Since revision 4, Dynamo with `asShipped` delivers hints on a timer, rather than as soon as their owner is back. */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
   /** Since revision 3, a Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
@@ -136,7 +139,10 @@ const DIFFERENCES = {
   'two-phase-funds': { since: 5, meets: hasKeys(({ kind }) => kind === 'two-phase') },
   /** Since engine revision 5, a half-open circuit breaker admits no other request until its trial request has ended. */
   'one-trial': { since: 5, meets: corrected('one-trial') },
-  /** Since engine revision 5, `asShipped` runs give Raft etcd's sticky leader, disk stalls and request timeout. */
+  /**
+   * Since engine revision 5, with real-world defaults (`asShipped`), Raft follows etcd on leader stickiness, disk
+   * stalls and the request timeout.
+   */
   'like-etcd': { since: 5, meets: corrected('like-etcd') },
   /** Since engine revision 5, with real-world defaults (`asShipped`), Dynamo stamps writes with the raw clock time. */
   'bare-clock': { since: 5, meets: corrected('bare-clock') },

@@ -36,7 +36,7 @@ export function domainOfRun({
     };
   };
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
-    // Check only registers for double bookings (two changes from one version), since a CRDT rightly keeps both.
+    // A double booking is two changes based on the same version. Check only registers, since CRDTs allow this.
     doubleBooking: where(isRegisterAt),
     // Check overselling only on keys that hold their own balance (registers and CRDTs). Keys for multi-step payments
     // and orders spend a balance that another service holds.

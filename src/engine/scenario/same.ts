@@ -32,7 +32,7 @@ export const isSameExceptInterventions = (a: Run, b: Run): boolean =>
 export const isSameRun = (a: Run, b: Run): boolean =>
   isSameExceptInterventions(a, b) && isSameRunPart(a.interventions, b.interventions);
 
-/** The last time before two time-ordered intervention lists differ; Infinity if they are equal. */
+/** The latest time up to which two sorted intervention lists agree. Infinity if they are equal. */
 export function sameUntil(a: readonly Intervention[], b: readonly Intervention[]): Micros {
   const longer = a.length > b.length ? a : b;
   const first = longer.findIndex((_, i) => !isSameRunPart(a[i], b[i]));

@@ -17,7 +17,10 @@ import { parseChosen } from './schema.ts';
 import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from './strategies.ts';
 import type { Run, Scenario, Setting } from './types.ts';
 
-/** The validated scenario as it runs: settings applied, background clients generated, disabled timeline entries gone. */
+/**
+ * Returns the validated scenario, ready to run. Applies the settings, generates the background clients and removes
+ * disabled timeline entries.
+ */
 export function resolveScenario(run: Run): Parsed<Scenario> {
   const scenario = writtenScenario(run);
   if (!scenario.ok) return scenario;
@@ -26,7 +29,10 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
   return checkRunReferences(run, expanded) ?? passed(expanded);
 }
 
-/** The run's scenario as a file would hold it: with disabled timeline entries, and no generated background clients. */
+/**
+ * The run's scenario as it would be saved to a file. Disabled timeline entries are kept, and background clients are not
+ * yet generated.
+ */
 export function writtenScenario(run: Run): Parsed<Scenario> {
   const explicit = scenarioWithSettings(run, isAsShipped(run));
   return explicit.ok && isAsShipped(run)
@@ -34,7 +40,7 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** The settings that the run sets explicitly. They are kept when `asShipped` applies the real systems' defaults. */
+/** The run's explicit settings that take priority over the real systems' defaults (`asShipped`). */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];

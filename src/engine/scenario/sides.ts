@@ -52,7 +52,7 @@ function directionOf(
   return [claimed, ...Object.keys(COMPASS)].find(lies) ?? null;
 }
 
-/** Names the hosts' locations: a region if they cover all of it, or else the individual sites. */
+/** Lists the hosts' sites. If all sites of a region are among them, the region's name replaces those sites. */
 function placesOf({ sites, hosts: all }: Scenario, hosts: readonly string[]): readonly string[] {
   const siteOf = new Map(all.map(({ id, site }) => [id, site]));
   const here = new Set(hosts.map((host) => siteOf.get(host)!));
@@ -77,7 +77,7 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   return [...members.values()].map((hosts) => ({ name: nameOf(scenario, hosts), hosts }));
 }
 
-/** Returns the sites that have no host of their own and where the cut separates a client from its host. */
+/** Returns the client-only sites where `cut` leaves a client unable to reach its host. */
 export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
   const component = componentsOf(scenario, new Set(cut));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
@@ -98,7 +98,7 @@ export interface NamedPeriod extends Pick<Period, 'since' | 'until' | 'byPlace'>
   readonly sides: readonly NamedSide[];
 }
 
-/** Caches each partition's sides by its array of cut links. Clones of a run share that array, and so the entry. */
+/** Caches each partition's sides. The key is the array of cut links, which the clones of a run share. */
 const named = new WeakMap<Period['cut'], readonly (Side & { readonly id: number })[]>();
 
 /** Returns the partition's sides: first those with hosts, in host order, then those with only clients. */

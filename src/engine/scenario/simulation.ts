@@ -78,7 +78,7 @@ export interface HostFault {
 export interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
-  /** The admission queue lets `rate` requests per second through (0 for no limit) and now holds `waiting` requests. */
+  /** Requests per second that the admission queue lets through; 0 means no limit. */
   readonly rate: number;
   readonly waiting: number;
   readonly waitingClients: readonly ClientId[];
@@ -125,7 +125,10 @@ export interface Simulation {
   readonly policyChanges: readonly PolicyChange[];
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
-  /** The run's metrics. `part` limits them to some keys, except for message counts, samples and convergence. */
+  /**
+   * The run's metrics, limited to the keys in `part` if given. Message counts, samples and convergence always cover all
+   * keys.
+   */
   measures(part?: KeySubset): PartMeasures;
   session(client: ClientId): SessionStatus;
 
@@ -153,7 +156,7 @@ export interface Simulation {
   keepers(service: string, key: Key): readonly string[];
   /** The voter groups for `key`, as known to the hosts in `among`. A decision needs a majority of each group. */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
-  /** Whether each host in `joined` could read and write if that group were cut off. Null under Raft. */
+  /** Whether each host in `joined` could read and write if those hosts could reach only each other. Null under Raft. */
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
   /** The replica's internal state for display, or undefined while it is down. */
   inside(slot: number): ReplicaInspection | undefined;

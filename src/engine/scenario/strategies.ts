@@ -30,7 +30,10 @@ export function settingsOfStrategy(
       });
 }
 
-/** If a run's settings put a client in another service, removes its scripted moves to hosts outside that service. */
+/**
+ * If the run's settings reassign a client to another service, drops the client's scripted moves to hosts that are not
+ * in the new service.
+ */
 export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
@@ -79,8 +82,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // A setting may be valid only together with a later one. So report the setting that follows the longest valid
-    // prefix of the list, rather than the first that fails.
+    // Blame the setting after the longest valid prefix of the list. An earlier setting that is invalid alone may be
+    // made valid by a later one.
     const at = settings.findLastIndex((_, before) => !wrongWith(before));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }

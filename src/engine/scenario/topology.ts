@@ -122,8 +122,8 @@ function networkOf(
     from: siteIndex(path.from),
     to: siteIndex(path.to),
   }));
-  // Simplification: message sizes always come from the service's initial protocol. After a mode switch it does not
-  // recognize the new protocol's messages, so each counts only as the size of a header.
+  // Simplification: a service's initial protocol computes all message sizes. After a mode switch, the new protocol's
+  // messages therefore count as just a header.
   const bytes = (transit: Transit): number =>
     isClientLeg(transit)
       ? CLIENT_BYTES

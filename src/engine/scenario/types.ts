@@ -14,7 +14,10 @@ export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 /** Incremented whenever an engine change alters the outcome of an existing run. See revisions.ts. */
 export const ENGINE_REVISION = 5;
 
-/** The kinds of message that can have their own latency. `copy-reply` (a replication ack) defaults to `answer`'s. */
+/**
+ * The kinds of message that can have their own latency. Replication acks (`copy-reply`) default to the latency of
+ * `answer`.
+ */
 export type LatencyClass =
   | MessageClass
   | 'vote-reply'
@@ -35,7 +38,7 @@ export interface Site {
   id: string;
   lon: number;
   lat: number;
-  /** The data centre, for consistency levels such as LOCAL_QUORUM. Sites without one share a default. */
+  /** The site's data centre, for consistency levels such as LOCAL_QUORUM. All sites that omit it share one region. */
   region?: string;
 }
 
@@ -43,7 +46,7 @@ export interface Fibre {
   id: string;
   a: string;
   b: string;
-  /** One-way latency in both directions. Routing uses only this value. */
+  /** One-way latency, by default the same in each direction. Routing ignores `reverse` and `classes`. */
   latency: LatencySpec;
   /** Latency from b to a, if it differs from `latency`. */
   reverse?: LatencySpec;
@@ -142,7 +145,7 @@ export interface ClientSettings {
   follows?: Follows;
 }
 
-/** Reads back each acknowledged write of `client`, `after` microseconds after its reply. */
+/** Reads back each write of `client`, waiting `after` microseconds once the write is acknowledged. */
 export interface Follows {
   client: string;
   after: Micros;
@@ -242,7 +245,10 @@ export interface Scenario {
   invariants?: ScenarioInvariant[];
   /** Named sets of setting overrides. A run's `strategy` setting selects one, which is applied before the run's mode. */
   strategies?: Record<string, Setting[]>;
-  /** The service and key that the UI displays. Defaults to the first user-driven client's, else the first key. */
+  /**
+   * The service and key that the UI displays. Defaults to those of the first user-controlled client, or else to the
+   * first key.
+   */
   shown?: ScenarioFocus;
   /**
    * The case study (demos, metrics and text) that goes with this scenario. It is the name of a built-in one, an inline
@@ -373,8 +379,8 @@ export interface Run {
   /** The mode (e.g. CP or AP) of every service whose mode can be switched. If undefined, the scenario's modes apply. */
   mode?: Mode;
   /**
-   * `--set path=value` overrides, applied in order after `mode`. Two paths are not scenario fields: `strategy`,
-   * and the boolean `asShipped`, which gives unset options the defaults of etcd, Cassandra and Dynamo.
+   * `--set path=value` overrides, applied in order after `mode`. Two paths are special: `strategy` picks a strategy,
+   * and `asShipped=true` fills in the defaults of etcd, Cassandra and Dynamo.
    */
   settings: Setting[];
   seed: number;

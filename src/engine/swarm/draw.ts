@@ -108,7 +108,8 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Only Raft runs get clock drift, to test leader leases. In Dynamo runs it would only disable some property checks.
+  // Add clock drift only to Raft runs, where it tests leader leases. In Dynamo runs, drift would merely disable some
+  // property checks.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -148,7 +149,8 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The minimum gap between a client's requests. Its deadline is just below this, so the gap must allow for a reply.
+  // The minimum gap between a client's requests. It also sets the client's timeout, so it must be long enough for a
+  // reply.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -292,7 +294,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   const changes = isLogged(mode)
     ? drawMembershipChanges(more, ids.hosts, pace, REPAIRED_AT, profile.rolling)
     : [];
-  // A separate random stream for mode switches, which over half of the runs do not get.
+  // Mode switches use a separate random stream. More than half of the runs have no switch.
   const rare = new Dice(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
   const switches = drawModeSwitches(rare, mode, agreesOnBlocks(mode) ? 0 : times, REPAIRED_AT);

@@ -144,12 +144,12 @@ export function drawModeSwitches(
     });
 }
 
-/** Number of operations that even the slowest client completes before the faults are repaired. */
-const OPERATIONS = 22;
 /**
- * The classes of message that replicas send to each other. `OF_CLIENTS` lists the classes used for a client's request
- * and its reply, also when a replica forwards them.
+ * Message faults target only a client's first 22 operations, which even the slowest client completes before the faults
+ * are repaired.
  */
+const OPERATIONS = 22;
+/** The classes of message that replicas send to each other. */
 const BETWEEN: readonly MessageName['class'][] = ['request', 'copy', 'answer', 'repair', 'vote'];
 const OF_CLIENTS: readonly MessageName['class'][] = ['request', 'answer'];
 
@@ -203,7 +203,7 @@ export function drawCrdtEdits(
   return acts;
 }
 
-/** Repairs all faults at once, except clock skew, on which recovery must not depend. */
+/** Repairs every fault except clock skew. The system must recover even with skewed clocks. */
 export function repairOf({ fibres, hosts }: Breakable, at: number): Intervention[] {
   const pairs = pairsOf(hosts);
   const reset = (path: string): Intervention => ({ kind: 'set', at, path, value: 0 });

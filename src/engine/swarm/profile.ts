@@ -1,4 +1,4 @@
-/** Constraints on a randomly generated test run. They fix some settings, but never the timing of faults. */
+/** A profile limits the settings of a randomly generated test run. The timing of faults always stays random. */
 import type { Micros } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import { MODES } from '../protocol/modes.ts';
@@ -63,7 +63,7 @@ export interface Profile {
   readonly downtime: Micros | null;
   /** Number of sites, each with one replica; null = random. */
   readonly places: number | null;
-  /** If true, clients stop once the faults are repaired, so new writes cannot hide a missed one. Null means random. */
+  /** Whether clients stop once the faults are repaired, so that later writes cannot mask a lost write. Null: random. */
   readonly stops: boolean | null;
   /** Microseconds before the first fault. `pace` is the mean time between faults, or null to choose it at random. */
   readonly calm: Micros;

@@ -1,4 +1,4 @@
-/** Properties of a random run. Each is checked (`kept`) only if its precondition (`given`) holds. */
+/** Properties checked on random runs. `given` says whether a property applies, and `kept` whether it holds. */
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';

@@ -78,10 +78,7 @@ export function trySeed(seed: number, profile: Profile, only?: string): SwarmFai
 
 const TRIES = 200;
 
-/**
- * Shrinks a failing run by removing ever smaller groups of faults. A removal is kept if the run still fails, and no
- * later than it did before.
- */
+/** Shrinks a failing run by removing ever smaller groups of faults, as long as the run still fails at least as early. */
 export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   const { promise, run, kind } = failure;
   const { at: brokenAt } = locateViolation(failure);

@@ -1,4 +1,4 @@
-/** For an old saved scenario with no `system` field, reuses the parts of the most similar built-in case study. */
+/** Gives an old saved scenario (one with no `system` field) the UI controls of the most similar built-in case study. */
 import { MODES } from '../protocol/modes.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
@@ -52,7 +52,7 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // Add a view for each service that the case study does not know, so that the user can display it.
+  // Add a view for each service that the original case study lacks, so that the user can display it.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

@@ -19,7 +19,7 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/** Reassembles a case study file's contents from its scenario and other fields (`rest`), without validating them. */
+/** Rebuilds a case study file from its scenario and its remaining fields (`rest`). Does not validate it. */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
@@ -28,7 +28,7 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
 }
 
-/** Returns the path of the whole case study item (such as a demo or a metric) that has this validation problem. */
+/** Returns the path of the case study item (such as a demo or a metric) that contains the invalid field. */
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
@@ -45,14 +45,14 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
   return Array.isArray(data) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
 }
 
-/** Maximum passes to remove a case study's invalid items, since removing one can invalidate others. */
+/** Maximum number of passes for removing a case study's invalid items. One removal can invalidate other items. */
 const ROUNDS = 8;
 
 export interface Carried {
   readonly record: SystemRecord;
   /** Name of the built-in case study whose text is used if the record has none of its own. */
   readonly builtIn?: string;
-  /** Names of the case study's fields from which an item was dropped for referring to something the scenario lacks. */
+  /** The case study's top-level fields from which invalid items were dropped. */
   readonly reduced: readonly string[];
 }
 
@@ -65,7 +65,7 @@ export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   return parsed.ok ? parsed.value : scenario;
 }
 
-/** Returns a scenario's case study (its `system` field): a built-in name, or an inline definition without a scenario. */
+/** Returns the case study that a scenario belongs to: a built-in name or an inline definition. */
 export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   const base = withoutVariant(scenario);
   return typeof base === 'string' ? base : base.system;
@@ -83,7 +83,7 @@ export interface CarriedSystemReport {
   readonly omitted: readonly string[];
 }
 
-/** Names a list item as `field.id`. It prefers the id to the index, as indexes shift when invalid items are dropped. */
+/** Names a list item as `field.id`, or by its index if it has no id. Indexes shift when invalid items are dropped. */
 function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;
   const list = rest[field];
@@ -93,8 +93,8 @@ function partName(rest: UnknownFields, part: readonly string[]): string {
 }
 
 /**
- * Returns the reason why `scenario.system` does not lead to a case study: either the name is unknown, or the scenario
- * in its `variantOf` field is invalid. Undefined if there is no such problem.
+ * Checks the case study that `scenario.system` refers to. Returns a problem if its name is unknown or its `variantOf`
+ * scenario is invalid.
  */
 function baseProblem({ system }: Scenario): Problem | undefined {
   const base = isFields(system) ? system['variantOf'] : system;
@@ -110,7 +110,7 @@ function baseProblem({ system }: Scenario): Problem | undefined {
   return typeof parsed.value.system === 'string' ? baseProblem(parsed.value) : undefined;
 }
 
-/** Like `systemOf`, returns a scenario's case study, but also reports which invalid parts were dropped, and why. */
+/** Returns a scenario's case study, and reports which invalid parts were dropped and why. */
 export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;

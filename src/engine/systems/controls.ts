@@ -22,7 +22,7 @@ export interface ScoreboardRow {
   readonly related?: readonly string[];
 }
 
-/** UI controls of a case study. Each view (a displayed service and key) can override them. */
+/** A case study's UI controls. A `View` can override them for one service and key. */
 interface ViewControls {
   /** The strategies, modes or `default` that the user can switch between. If absent: CP, AP and Tunable. */
   readonly choices?: readonly string[];

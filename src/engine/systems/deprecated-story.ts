@@ -18,7 +18,7 @@ import { UPI } from './upi/index.ts';
 export type ReleasedAction =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /** `rule` and `strategy` replay the same interventions under another mode or strategy. */
+  /** Replays the same interventions under another mode (`rule`) or another strategy (`strategy`). */
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   /** Playback speed in simulated seconds per second, until the demo ends. */
@@ -98,7 +98,7 @@ const payments: Summarizer = (simulation) => {
   };
 };
 
-/** Deprecated API: for each case study of an earlier release, the function that computes a run's summary numbers. */
+/** Deprecated. Maps each case study from an earlier release to a function that computes a run's summary figures. */
 export const SUMMARIZERS: Readonly<Record<string, Summarizer>> = {
   trains(simulation) {
     const value = valueIn(TRAINS.readings, simulation);

@@ -56,7 +56,7 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'paytm wallet-majority': 'majority',
 };
 
-/** The name that `systems --json` prints for this setup's run. `RELEASED_NAMES` preserves names already released. */
+/** The run's name in the output of `systems --json`. Names from earlier releases (`RELEASED_NAMES`) take precedence. */
 export function runName({ scenario }: record.SystemRecord, setup: record.Setup): string {
   const name = [setup.variant, setup.strategy].filter(Boolean).join('-') || 'default';
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;

@@ -154,8 +154,8 @@ class Checker {
   }
 
   /**
-   * Checks that `setup` names an existing variant and strategy, and that they give a valid scenario. The last check is
-   * skipped for a variant already reported as invalid, to avoid repeating that error.
+   * Checks that `setup` names an existing variant and strategy that together give a valid scenario. A variant already
+   * reported as invalid is not reported again.
    */
   private setup(setup: Setup, path: string) {
     const { variant, strategy } = setup;
@@ -178,7 +178,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // Reject a metric `to` that is named like an outcome, such as `ok`: the condition would read it as the outcome.
+    // Here `to` must name a metric. Reject names such as `ok`, which would be mistaken for an operation's outcome.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);
@@ -265,7 +265,10 @@ class Checker {
     return found && at(found.problem.path.replace('interventions.0', path), found);
   }
 
-  /** Rejects polling a metric of another strategy or mode, because every poll would simulate a whole run. */
+  /**
+   * Validates a wait on a metric. The metric must not refer to another strategy or mode, because each check would then
+   * simulate a whole extra run.
+   */
   private poll({ reading }: Poll, path: string) {
     const problem = this.reading(reading, `${path}.reading`);
     if (problem) return problem;
@@ -309,7 +312,8 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // A `crashLeader` variant cannot be a column: cells open in the UI, which cannot perform that conditional crash.
+    // Exclude `crashLeader` variants: a grid cell opens its run in the UI, which cannot crash a leader automatically
+    // when a condition holds.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),

@@ -75,8 +75,8 @@ function crashLeader(
 }
 
 /**
- * A claim is an expected value of a metric. Returns the time until which `claim` can share a simulation with other
- * claims: when it first crashes a leader, starts polling a condition, or is measured.
+ * Returns the time up to which a claim (an expected metric value) can share one simulation with other claims. Sharing
+ * ends when the claim crashes a leader, polls a condition or is measured.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -85,8 +85,8 @@ export function startOf(system: SystemRecord, claim: Claim): number {
 }
 
 /**
- * Returns the value of the metric that `claim` (an expected result) is about, or NaN if there is none. If the
- * simulation `begun` has to run further for that, a clone of it is used.
+ * Measures the metric that an expected result (`claim`) refers to. Returns NaN if it has no value. Never advances
+ * `begun`.
  */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;

@@ -1,4 +1,7 @@
-/** The schema and limits of a case study ("system") file. references.ts checks references. Validation never throws. */
+/**
+ * Schema and limits for case study ("system") files. Validation never throws. Cross-references are checked in
+ * references.ts.
+ */
 import * as v from 'valibot';
 import {
   fieldsOf,
@@ -230,7 +233,7 @@ export function isSystem(data: unknown): boolean {
   return has('scenario') && (has('readings') || (has('version') && !has('seed')));
 }
 
-/** Normalizes the spelling of a hand-typed case study file. */
+/** Normalizes letter case, spaces and quoted numbers in a hand-typed case study file. */
 export function respelledSystem(data: unknown): unknown {
   const shaped = respelled(systemSchema, data);
   if (!isFields(shaped) || !('scenario' in shaped)) return shaped;

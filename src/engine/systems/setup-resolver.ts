@@ -16,8 +16,8 @@ export class TooManySetups extends Error {}
 type RunChoices = Pick<Run, 'mode' | 'settings'>;
 
 /**
- * Resolves and caches the scenario for each variant, mode and settings of one case study. The cache can be kept when
- * validation removes invalid parts of the case study and tries again.
+ * Caches a case study's resolved scenarios by variant, mode and settings. The cache stays valid when validation drops
+ * invalid parts of the case study.
  */
 export class SetupResolver {
   private readonly resolved = new Map<string, Parsed<Scenario>>();

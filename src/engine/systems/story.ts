@@ -36,7 +36,7 @@ export interface TryStep {
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
-  /** If set, this closing sentence is followed by the next one whose conditions hold, instead of ending the text. */
+  /** If set, the next matching closing sentence is shown too. */
   readonly continues?: true;
 }
 
@@ -47,10 +47,10 @@ export interface Try {
   readonly from: Micros;
   /** The service and key that the map and the clients' phone screens show during the demo. */
   readonly view?: NonNullable<Scenario['shown']>;
-  /** The host that the map points at. */
+  /** The host to highlight on the map during the demo. */
   readonly host?: string;
   readonly steps: readonly TryStep[];
-  /** The demo's closing sentences. If none of them matches the run, the case study's own are used. */
+  /** The demo's closing sentences. If none matches the run, the case study's `endings` are used. */
   readonly endings?: readonly Ending[];
 }
 

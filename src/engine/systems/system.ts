@@ -19,7 +19,7 @@ export interface Poll {
 
 /** How a run differs from the case study's base scenario. */
 export interface Variant {
-  /** Limits the run to the listed services, and to those of their clients that are at the listed sites. */
+  /** Keeps only the listed services, and only their clients at the listed sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
   /** Setting overrides, applied before those of the strategy. */
   readonly settings?: readonly {
@@ -28,7 +28,7 @@ export interface Variant {
   }[];
   /** Replaces the scenario's timeline. */
   readonly timeline?: readonly TimelineEntry[];
-  /** Crashes the service's leader once the condition `when` is met, polling from time `from`. */
+  /** Crashes the service's leader at the first time after `from` that the condition `when` holds. */
   readonly crashLeader?: {
     readonly service: string;
     readonly from: Micros;
@@ -44,7 +44,7 @@ export interface Setup {
 }
 
 export interface Claim extends Setup {
-  /** The id of this claim (an expected result of a case study), and the key of its description in the study's text. */
+  /** Identifies this claim (an expected result of a case study). Also the text key of its description. */
   readonly id: string;
   readonly reading: string;
   /** When the metric is measured. Absent means at the end of the run. */

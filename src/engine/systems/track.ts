@@ -1,4 +1,7 @@
-/** Settings for a client moving in a straight line at constant speed. It writes the time, which implies its position. */
+/**
+ * Settings for a client that moves in a straight line at constant speed. The client writes the current time, from which
+ * its position is computed.
+ */
 export interface TrackSettings {
   readonly client: string;
   /** The client that reads the moving client's position. */

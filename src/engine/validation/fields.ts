@@ -38,8 +38,8 @@ export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
 /** An ASCII identifier, as used for services, strategies and names defined by data types. */
 export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
 /**
- * Valid names of sites, hosts, links and clients, in any script. `.` and `+` are excluded because they separate ids. It
- * lists code point ranges because JSON Schema has no letter classes. U+200C and U+200D are joiners that Hindi needs.
+ * Names of sites, hosts, links and clients, in any script. `.` and `+` are reserved as separators. Ranges are used
+ * because JSON Schema has no letter classes. Hindi needs the joiners U+200C and U+200D.
  */
 const NAME = /^(?![ _-])(?!.* (?: |$))[\w \u00c0-\u1fff\u200c-\u200d\u3040-\ud7ff-]{1,40}$/;
 export const id = v.pipe(v.string(), v.regex(NAME, 'id'));

@@ -25,7 +25,7 @@ export const LIMITS = {
   timerMin: 1_000,
   /** Maximum playback time in microseconds, unless the scenario itself is longer. */
   played: 600_000_000,
-  /** Maximum number of operations that all generated workloads together may issue in the longest playable time. */
+  /** Maximum total number of operations that the workloads may generate in a run of maximum length. */
   operations: 1_000_000,
   /** Maximum estimated messages per simulated second from timers and open-loop clients. */
   traffic: 100_000,
@@ -45,7 +45,7 @@ export const LIMITS = {
   /** Maximum stages per multi-step payment, and maximum backoff pauses per stage. */
   stages: 32,
   backoff: 16,
-  /** Maximum rate limit of a service, in writes per second. */
+  /** The highest rate limit that a service can be given, in writes per second. */
   rate: 100_000,
   /** The maximum `weight` of a key in a workload, and the maximum Zipf exponent (`skew`) for picking a wallet. */
   weight: 1_000_000,

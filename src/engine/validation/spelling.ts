@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
 /**
- * A valibot schema, with a type that exposes the schemas and literals nested in it. A schema built with `v.pipe` has
- * the same fields as the pipe's first schema, so it needs no case of its own.
+ * A valibot schema, typed so that its nested schemas can be traversed. `v.pipe` needs no case here, because a pipe has
+ * the fields of its first schema.
  */
 export type Schema = v.GenericSchema &
   (
@@ -102,7 +102,7 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/** Renames and converts each field. If a new name is taken, the old one stays, for validation to reject as unknown. */
+/** Renames and converts each field. On a name clash, a field keeps its old name, so validation rejects it. */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,
@@ -142,8 +142,8 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // Prefer a normalized value that matches its option of the union. Failing that, take any value that normalization
-  // changed, so that "999" is reported as a number out of range, not as a string.
+  // Prefer a normalized value that is valid. Otherwise take an invalid one, so that "999" is reported as a number out
+  // of range rather than as a string.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??
@@ -195,7 +195,7 @@ function step(schemas: readonly Schema[], data: unknown, written: string) {
   return { name, inner: fields[name], schemas: found };
 }
 
-/** Normalises the spelling of a dotted path into `data` and of the value to be set there. */
+/** Normalises the spelling of `path`, a dotted path within `data`, and of the `value` to be set at that path. */
 export function respelledAt(root: v.GenericSchema, data: unknown, path: string, value: unknown) {
   let at = { inner: data, schemas: [root as Schema] };
   const names = path.split('.').map((written) => {

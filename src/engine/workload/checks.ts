@@ -19,7 +19,9 @@ import type {
 import { SimulatedClients } from './clients.ts';
 import type { ClientConfig } from './clients.ts';
 
-/** When a client polls for a pending payment's outcome. The fields are documented on the scenario type `Checks`. */
+/**
+ * The schedule on which a client polls for a pending payment's outcome. See the scenario type `Checks` for the fields.
+ */
 export interface CheckSchedule {
   readonly first: Micros;
   readonly pause: Micros;
@@ -34,7 +36,10 @@ export interface PollingPolicy {
   readonly keeps: (key: Key) => boolean;
   /** Looks up the outcome of write `id` in the key's `content`. Null if it is unfinished or not recorded there. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
-  /** Returns a change that cancels write `id` so it cannot apply later, or null if `content` already records it. */
+  /**
+   * Returns a change that stops write `id` from being applied later. Null if the write is already recorded in
+   * `content`.
+   */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
@@ -176,7 +181,7 @@ export class CheckingClients extends SimulatedClients {
       const told = policy.told(op.key, content, id, op.change);
       const nextAt = told === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // Send at most one cancellation here. Its reply runs this function again, which then cancels the next write.
+      // Cancel one write at a time. The reply to that cancellation calls `learn` again for the next write.
       const change = policy.checks && policy.callOff(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);
@@ -185,7 +190,10 @@ export class CheckingClients extends SimulatedClients {
     if (policy.checks) this.resume(now, client, policy.checks, out);
   }
 
-  /** If fewer than `AT_ONCE` pending writes are being polled, resumes polling the newest one that was put on hold. */
+  /**
+   * A client polls at most `AT_ONCE` pending writes at a time. If there is room, this resumes polling the newest paused
+   * one.
+   */
   private resume(
     now: Micros,
     client: ClientId,

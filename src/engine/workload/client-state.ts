@@ -17,9 +17,15 @@ export interface OpenOperation {
   readonly ordinal: number;
   readonly op: Operation;
   readonly shown: Content | undefined;
-  /** Deadline of the current attempt and its automatic resends; Infinity during a backoff or in the waiting room. */
+  /**
+   * When the current attempt times out. Automatic resends do not extend it. Infinity during a backoff or while the
+   * request is in the admission queue.
+   */
   deadline: Micros;
-  /** Retries so far under the `retry` policy. `isInDoubt` is true if an earlier same-id attempt may have taken effect. */
+  /**
+   * `round` counts the retries so far. `isInDoubt` is true if an earlier attempt with the same operation id may have
+   * taken effect.
+   */
   round: number;
   isInDoubt: boolean;
   /**
@@ -32,7 +38,7 @@ export interface OpenOperation {
   againAt: Micros;
 }
 
-/** A request in the admission queue: a generated `Operation`, or the id of a user's request, already in the history. */
+/** A request awaiting admission. A user's request is already in the history, so only its id is queued. */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -63,8 +69,8 @@ export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
 /**
- * Token of the timer that admits clients from the waiting room. It is scheduled as an alarm of client 0, and cannot
- * clash with that client's own alarms because no operation number reaches 2 ** 24.
+ * Token of the timer that admits clients from the waiting room. It shares client 0's token space, so it uses an
+ * operation number that no client reaches.
  */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 

@@ -79,7 +79,7 @@ export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
   readonly history: History;
   readonly room: WaitingRoom<QueuedRequest>;
-  /** Maps each operation of a retried request to the operation id of that request's first attempt. */
+  /** Maps the operation id of each attempt at a retried request to the id of the first attempt. */
   readonly firstTries: ByOperation<OperationId>;
   /** Number of workload requests skipped because their client was still retrying an earlier one. */
   skipped: number;

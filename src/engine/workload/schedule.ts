@@ -58,7 +58,10 @@ export function nextArrival(
 const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
-/** Returns the next request's time, `gap` after `at`. From `start` to `end`, the gap elapses `times` times faster. */
+/**
+ * Returns the time of the next request, normally `at + gap`. Between `start` and `end`, the request rate is multiplied
+ * by `times`.
+ */
 function rushed(
   { start, end, times }: NonNullable<OpenLoop['rush']>,
   at: Micros,
@@ -91,7 +94,10 @@ function pick({ keys, weights }: OpenLoop, draw: number): number {
 
 const summed = new WeakMap<readonly number[], readonly number[]>();
 
-/** Lets identical operations on a list of keys share one object, which saves memory because the history keeps all. */
+/**
+ * Caches operations so that identical ones share one object. This saves memory, since the history keeps every
+ * operation.
+ */
 const plain = new WeakMap<readonly Key[], Map<number, Operation>>();
 const MOST_SHARED = 10_000;
 

@@ -32,7 +32,7 @@ const written = (it: ValueNounsEn) => ({
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /** Shown when a client cannot send because its last request is still open in some compared runs (`systems`). */
+  /** Shown when a client cannot send because it still awaits a reply in some of the compared runs (`systems`). */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
@@ -41,16 +41,13 @@ const written = (it: ValueNounsEn) => ({
   headline: {
     available: (p: { sides: number }): string =>
       p.sides === 0 ? 'Available' : `Available on ${p.sides === 2 ? 'both' : 'all'} sides`,
-    /**
-     * The heading above the fraction of requests that each compared run answered. It is shown instead of the
-     * `available` heading when none of the runs stayed available.
-     */
+    /** Replaces the `available` heading when none of the compared runs stayed available. */
     answered: (p: { sides: number }): string =>
       p.sides === 0 ? 'Answered' : 'Answered on the worst side',
     fastest: 'Fastest',
     none: 'none',
   },
-  /** Label for the row that covers all clients since the partition ended. */
+  /** Label for the row that shows all clients' availability after the partition has ended. */
   afterwards: 'Afterwards',
   hands: 'Each press acts on all',
   ends: 'Results',

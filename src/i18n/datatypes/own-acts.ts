@@ -2,7 +2,7 @@ import { count } from '../format.ts';
 import type { Language } from '../../engine/internal.ts';
 
 interface Sheet {
-  /** The input field's text, and the label of its submit button. */
+  /** `field` is the input's placeholder, and `send` is the label of its submit button. */
   readonly field: string;
   readonly send: string;
   readonly nothing: string;

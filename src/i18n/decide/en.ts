@@ -5,7 +5,7 @@ type P<Name extends string> = Readonly<Record<Name, string>>;
 
 export const en = {
   title: 'Which consistency level?',
-  /** Translations of the prefilled data centres' names, where the language has any. */
+  /** Translated names of the default data centres. Empty if the language needs none. */
   cities: {} as Readonly<Record<string, string>>,
   answers: {
     title: 'Your system',

@@ -18,14 +18,11 @@ interface Because {
   readonly to: number;
   readonly why: keyof RecordMessages['explanation']['because'];
   /**
-   * Set if the reason is `overwrite`: an operation that came after the write `from` but read the value written by `to`.
-   * That shows that `to` overwrote `from`.
+   * Set when `why` is `overwrite`: the read that proves the order. It came after the write `from`, yet returned the
+   * value written by `to`.
    */
   readonly reader?: number;
-  /**
-   * Set when `why` is `overwrite` and `reader` is absent. Operation `from` read a value that `to` then replaced; this
-   * is the operation that wrote that value.
-   */
+  /** For an `overwrite` with no `reader`: the write whose value was read by `from` and then overwritten by `to`. */
   readonly replaced?: number;
 }
 
@@ -38,7 +35,7 @@ export interface ExplanationLike {
   } | null;
   /** The kind of anomaly, if a read is impossible in every order. */
   readonly flaw: keyof RecordMessages['explanation']['flaws'] | null;
-  /** Index of the offending operation; `fine` lists the results that would have been valid. */
+  /** Index of the operation with the invalid result. `fine` lists the results that would have been valid. */
   readonly blame: number;
   readonly fine: readonly unknown[];
   /** The value that the anomaly `flaw` is about, such as a list element or a total. */

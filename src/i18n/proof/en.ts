@@ -11,7 +11,7 @@ type Change = keyof ByChange<unknown>;
 export interface OperationLabel {
   readonly who: string;
   readonly f: 'pay' | 'add' | 'write' | 'check';
-  /** True if the operation was just mentioned, so that its client's name (“Asha’s”) identifies it. */
+  /** True to shorten the label to the client's name (“Asha’s”), because the operation was just mentioned. */
   readonly brief: boolean;
   /** Amount in rupees and start time, set only if needed to tell a client's operations apart. */
   readonly amount: number | null;
@@ -86,7 +86,7 @@ const written = (it: ValueNounsEn) => ({
       `Each replica sold from its own view; merged, the stock stood at −${count(p.below)}.`,
     unaware: 'Each replica sells from its own view, and none knows of this yet.',
   },
-  /** Describes list and text edits by their content, e.g. “Hello” or milk. */
+  /** Phrases for list and text edits. `what` is the item or text, such as milk or “Hello”. */
   acts: {
     add: {
       to: (p: { what: string }) => `add ${p.what}`,

@@ -180,7 +180,10 @@ export function gridNotes(
     .join(' ');
 }
 
-/** Builds the report's footnotes: the assumed hours per year of each failure, and requests unanswered without a fault. */
+/**
+ * Builds the report's footnotes. They give the assumed hours per year of each kind of failure, and the requests that
+ * went unanswered even without a failure.
+ */
 export function stepNotes(
   text: DecideMessages,
   { plan, cells, recommendation }: MeasuredGrid,

@@ -11,7 +11,7 @@ import type { OperateMessages } from '../../i18n/operate/en.ts';
 
 export interface Wording {
   readonly says: OperateMessages;
-  /** The display name of an id. `place` also takes hosts and regions. */
+  /** Returns the display name for an id. The kind `place` covers sites, hosts and regions. */
   readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
 }
 
@@ -60,7 +60,10 @@ export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): stri
     : monitor.suspects({ by, of: namesOf(w, 'place', of) });
 }
 
-/** Returns up to two sentences: one on broken guarantees, and one on violated invariants that were never promised. */
+/**
+ * Returns up to two sentences: one lists the broken guarantees, the other lists violated invariants that the system
+ * does not guarantee.
+ */
 export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
   const { report, guarantees, and } = w.says;
   const others = breached.map(({ name }) => name).filter((name) => !broken.includes(name));
@@ -99,8 +102,8 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // `isNamed` says whether the text names the violated guarantee or invariant. A broken guarantee is always named. A
-  // violated invariant is not if there are inconsistent replies, whose count reports the same harm.
+  // Always name a broken guarantee. Name any other violated invariant only if no reply was inconsistent, to avoid
+  // reporting the same harm twice.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,

@@ -56,7 +56,7 @@ export function createBrowserApp(): App {
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {
     if (workshop.now()) then();
-    // Call `then` even if `workshop` fails to load. The failure is reported later, when the share link is opened.
+    // Continue even if the lazy-loaded code (`workshop`) fails to load. Opening the share link will report the failure.
     else void workshop.load().then(then, then);
   });
   document.addEventListener('visibilitychange', () => {

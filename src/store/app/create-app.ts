@@ -176,7 +176,7 @@ class Application implements App {
   };
 
   private readonly tick = (elapsedMs: number): void => {
-    // Skip this tick to leave time for painting a newly selected run, or if the tab was hidden or stalled.
+    // Skip this tick if a newly selected run needs time to paint, or if the tab was hidden or stalled.
     if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
     const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
     this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
@@ -207,8 +207,7 @@ class Application implements App {
 
   readonly save = (): void => {
     this.sinceSaveMs = 0;
-    // The saved link includes the run's trace hash, which is not known until the worker has caught up. If playback is
-    // paused before then, note that another save is needed.
+    // If playback is paused and the worker has not caught up, save again later: the link's trace hash is not known yet.
     this.unsaved = !this.state.playing && !this.session.settled;
     const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
     this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
@@ -335,14 +334,14 @@ class Application implements App {
         typeof scenario === 'string'
           ? this.openScenario(scenario)
           : this.openScenario(scenario.name, { scenario, settings: [] }),
-      // Wait for the lazy-loaded `features`, whose URL encoder saves the current run in the browser history first.
+      // Wait for `features` to load: its URL encoder is needed to save the current run in the browser history.
       openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
       afterActions: (then) => this.replays.later(then),
       beginEntry: () => this.autosave.turn(),
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // If the user presses Play while viewing an earlier time of the guided intro, return to where it stopped.
+        // If the guided intro was rewound to show a violation, Play returns to the previous playback position.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },

@@ -17,7 +17,10 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
   return { ...initialState({ ...saved, language }, reducedMotion), embedded };
 }
 
-/** A new run of a built-in scenario and its start time. `blank` hides the prerendered map of another scenario. */
+/**
+ * Returns a new run of a built-in scenario and its start time. `blank` means hide the map while the run loads, since
+ * the prerendered map shows only the intro's scenario.
+ */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;
   return { run: playgroundRun(scenario, tab), at: blank ? LED_BY : CURTAIN, blank };

@@ -1,4 +1,4 @@
-/** Pauses playback when the user is idle, so that background traffic neither drains the battery nor ends the run. */
+/** Pauses playback when the user is idle, to save battery and to keep an unattended run from reaching its end. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from '../state/state.ts';
 import { CHANGING } from './guarded.ts';
@@ -32,7 +32,7 @@ export class IdlePause {
       (...all: unknown[]) => {
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // A link specifies whether to play, so opening one clears the idle pause.
+        // Opening a link ends the idle pause without resuming playback, because the link says whether to play.
         if (name === 'openLink') this.paused = false;
         return act(...all);
       },

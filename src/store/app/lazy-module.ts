@@ -1,4 +1,4 @@
-/** A module that the guided intro does not need, loaded once on first use or first interaction. */
+/** A module that is loaded on demand, and then cached. */
 export interface LazyModule<T> {
   readonly now: () => T | null;
   /** Loads the module. A failed load is retried on the next call. */

@@ -60,10 +60,13 @@ export class LinkRestore {
     this.skipped.forget();
   }
 
-  /** At the link's playhead, warns if the run differs from the sender's, and resumes if the link autoplays. */
+  /**
+   * Once an opened link has been replayed, warns if the result differs from the sender's, and starts playback if the
+   * link asks for it.
+   */
   check(): void {
     const { store, session, pending } = this;
-    // Check for skipped scripted requests only when the worker is idle; while loading, its summary is of the old run.
+    // Wait until the worker is idle: while it is loading, the run summary still describes the previous run.
     if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;

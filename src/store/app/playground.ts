@@ -23,8 +23,7 @@ export function playgroundOpener(
   const panelAtPress = store.getState().panel;
   return () => {
     const state = store.getState();
-    // A run opened from a read-only link never counts as an already open playground (free-play map), so a new one is
-    // opened.
+    // A read-only shared run cannot serve as the playground (free-play map), so open a new one.
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));

@@ -30,7 +30,10 @@ const MOST_CHANGES = 200;
 
 export class Replays {
   private readonly ports: ReplayPorts;
-  /** Changes to the run (e.g. a new mode) that wait for the worker to apply a pending intervention. Oldest first. */
+  /**
+   * Queued changes to the run, such as a new mode, oldest first. They wait until the worker has applied the pending
+   * intervention.
+   */
   private waiting: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
   private runs = 0;
@@ -50,9 +53,7 @@ export class Replays {
     return this.ports.session.busy || this.ports.beside()?.trying === true;
   }
 
-  /**
-   * True if a new change must be queued, because work is in flight or the change would otherwise overtake a queued one.
-   */
+  /** True if a new change must wait, because work is in flight or earlier changes are still queued. */
   get mustQueue(): boolean {
     return this.busy || (this.waiting.length > 0 && !this.isDequeuing);
   }
@@ -106,7 +107,7 @@ export class Replays {
   private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
     const { store, session } = this.ports;
     const { reducedMotion, scenario, slice } = this.state;
-    // The rewind animation signals a replay. Skip it under background traffic, when the charts show the change.
+    // Skip the rewind animation if there is background traffic, because the charts then show the change.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
     const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_MS;
     const { playhead, frontier } = this.version();
@@ -147,8 +148,8 @@ export class Replays {
   }
 
   /**
-   * Applies changed settings to the run. If an intervention is awaiting the worker's reply, this waits for it. A replay
-   * in progress is interrupted instead, so that rapid changes stay responsive.
+   * Applies changed settings to the run, once the worker has answered any pending intervention. Interrupts any replay
+   * in progress, so that rapid changes stay responsive.
    */
   tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;
@@ -164,7 +165,10 @@ export class Replays {
     });
   }
 
-  /** Undoes the last change of mode, settings, seed or run. Calls `otherwise` if none, or if an intervention is newer. */
+  /**
+   * Undoes the last change of mode, settings, seed or run. Calls `otherwise` instead if there is no such change, or if
+   * the user has intervened since.
+   */
   undo(otherwise: () => void): void {
     if (this.state.changes.done.length === 0) otherwise();
     else
@@ -197,7 +201,7 @@ export class Replays {
     save();
   }
 
-  /** Cancels a pending load and returns to the previous run. Calls `fresh` if there is none. */
+  /** Cancels a pending load and returns to the previous run. If there is no previous run, calls `fresh` instead. */
   giveUp(fresh: () => void): void {
     const { store, session } = this.ports;
     const { leaving } = session;

@@ -4,7 +4,10 @@ import type { State } from '../state/state.ts';
 
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
-  /** How many skipped requests the user has been told about. Null (report none) unless the run is from a file or link. */
+  /**
+   * The number of skipped requests reported to the user so far. Null turns reporting off; it is on only for runs opened
+   * from a file or link.
+   */
   private reported: number | null = null;
 
   constructor(store: StoreApi<State>) {

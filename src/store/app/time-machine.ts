@@ -42,11 +42,11 @@ export class TimeMachine {
   private readonly parts: Parts;
   /** Queue of requests to step to the next or previous event. The first is in flight. */
   private steps: (TimelineRequest & { kind: 'step' })[] = [];
-  /** Id of the latest request to step to another event, used to ignore replies to cancelled ones. */
+  /** Id of the latest request to step to another event. Replies to earlier requests are ignored. */
   private asked = 0;
   /**
-   * The current request for the event counts drawn on the timeline. The next field, `marked`, is the time up to which
-   * they have been counted, or Infinity while the worker's reply is pending.
+   * The current request for the timeline's event counts. `marked` is the time up to which events have been counted, or
+   * Infinity while a reply is pending.
    */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
@@ -70,7 +70,7 @@ export class TimeMachine {
       if (leaves) this.cancelSteps();
       if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
       if (now.timelineResults?.beside == null) return;
-      // Stop comparing branches when the user leaves the timeline panel, except for Share, which returns to it.
+      // Stop comparing branches when the user leaves the timeline panel, unless they open the Share panel.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
       else this.go({ kind: 'compare', branch: null });
@@ -131,7 +131,10 @@ export class TimeMachine {
     return this.state.branches.find((branch) => branch.id === id);
   }
 
-  /** Discards the previous run's timeline results. Within one case study, old metric values stay until remeasured. */
+  /**
+   * Discards the previous run's timeline results. If only the interventions changed (`isSameSystem`), keeps the old
+   * metric values until they are remeasured.
+   */
   private forget(isSameSystem: boolean): void {
     this.cancelSteps();
     this.comparedAt = -1;
@@ -167,7 +170,7 @@ export class TimeMachine {
   /** Refreshes the timeline's activity counts: about once a second while playing, immediately when paused. */
   private mark({ frontier, playing, speed }: State): void {
     const pause = playing && this.marked >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
-    // While a new run loads (`session.leaving`), request no activity counts: they would delay its first frame.
+    // Do not request counts while a new run is loading (`session.leaving`): that would delay its first frame.
     if (!this.marking || frontier <= this.marked + pause || this.parts.session.leaving) return;
     this.marked = Infinity;
     this.parts.session.client.study(this.marking);
@@ -198,7 +201,8 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // An intervention that was just made must apply at the displayed time, so cancel pending jumps to other events.
+    // If the user has just intervened, cancel pending jumps to other events, so that the intervention applies at the
+    // displayed time.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);
@@ -230,7 +234,7 @@ export class TimeMachine {
       id === null ? one.onScreen : one.branches.includes(id),
     );
     if (!branchNode || !session.checkpoint) return;
-    // Only saved branches have names, so save the current run first if it is not one yet.
+    // Only a saved branch can have a name, so save an unsaved run as a branch first.
     const isNew = branchNode.branches.length === 0;
     const saved = isNew ? saveBranch(session.checkpoint, session.playhead) : branches;
     const named = isNew ? [saved.at(-1)!.id] : branchNode.branches;
@@ -256,7 +260,7 @@ export class TimeMachine {
   /** Moves an intervention later by `by` (earlier if negative) in a new branch. Moving it again reuses that branch. */
   private shift(intervention: Intervention, by: Micros): void {
     const { run, parked } = this.state;
-    // Do nothing if the intervention has left the run, as happens when the user adds one at an earlier time.
+    // The intervention may no longer be in this run, e.g. if the user has since intervened at an earlier time.
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
     const { replays, session, store } = this.parts;
     const moved = { ...intervention, at: Math.max(1, intervention.at + by) };
@@ -286,7 +290,7 @@ export class TimeMachine {
     this.go({ kind: 'compare', branch: this.state.branches.at(-1)?.id ?? null });
   }
 
-  /** Adds an intervention and shows the run at its time or at the furthest point played, whichever is later. */
+  /** Adds an intervention, then shows the run at the furthest time played, but no earlier than the intervention. */
   private again(intervention: Intervention): void {
     const { run, parked, frontier } = this.state;
     const interventions = [...run.interventions, intervention].toSorted((a, b) => a.at - b.at);

@@ -16,7 +16,7 @@ function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
   const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
-  // If the URL has the query parameter for `page`, keep its value, as in `glossary=quorum`. Otherwise add it bare.
+  // Keep the value of the page's query parameter, as in `glossary=quorum`. If there is no value, write only the name.
   const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
@@ -34,13 +34,17 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     turn: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
-      // Outside the intro, an empty fragment means the run is too large for a link, so Back could not restore it.
+      // Add a history entry only if Back can restore this run. Outside the intro, an empty fragment means that the run
+      // is too large for a URL.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },
   };
 }
 
-/** Syncs the full-page panel and the run with browser history. `ready` calls back once share links can be opened. */
+/**
+ * Syncs the open full-page panel and the current run with browser history. `ready` runs its callback once the app can
+ * open share links.
+ */
 export function followHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
   let restoring = false;
@@ -58,13 +62,13 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
   };
   const reopen = (fragment: string, isFollowed: boolean): void => {
     actions.openLink(fragment);
-    // Show the shared-link banner only for a followed link, not when navigating back to the user's own run.
+    // Show the shared-link banner only if the user opened a link, not after Back or Forward to their own run.
     if (!isFollowed) actions.playSent(false);
   };
-  // `popstate` fires at once, even when following a link, so the new URL is read before autosave can overwrite it.
+  // Use `popstate` because it fires immediately, even for a followed link, before autosave can overwrite the new URL.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
-    // Back or Forward changed nothing in the app, but the URL has an old playback position. Saving rewrites it.
+    // After Back or Forward, the URL may hold an old playback position even if the app is unchanged. Saving updates it.
     if (changed === 'nothing') app.save();
     else if (changed === 'page') restore(app.save, page);
     else if (changed === 'opening') restore(actions.startOpening, page);

@@ -11,7 +11,7 @@ export interface Alternative {
   readonly run: Run;
 }
 
-/** The inputs needed to derive the run in another mode: the current run, the displayed service and any mid-run switch. */
+/** The state needed to build the equivalent of the current run in another consistency mode. */
 export interface AlternativesOrigin extends Switched {
   /** The service and key that the user chose to display, or null for the scenario's default. */
   readonly shown: Scenario['shown'] | null;
@@ -19,7 +19,10 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
-/** The service displayed for `run`. Null if the run is invalid or schedules a mode switch or leader transfer for it. */
+/**
+ * The displayed service. Null if `run` is invalid, or if its timeline switches that service's mode or transfers its
+ * leadership.
+ */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
@@ -34,7 +37,7 @@ function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
 /** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */
 export class Alternatives {
   private origin: AlternativesOrigin;
-  /** The modes other than the run's own; the dashboard charts the first for comparison. Empty if the mode is fixed. */
+  /** The modes to compare this run with; the dashboard charts the first one. Empty if the run cannot be compared. */
   private readonly modes: readonly Mode[];
   private readonly known = new Map<number, Alternative | null>();
 
@@ -51,10 +54,7 @@ export class Alternatives {
         : [];
   }
 
-  /**
-   * Returns the versions of `origin`'s run in the other modes. If `origin` differs from the previous one only in its
-   * interventions, this instance is updated and returned instead of a new one.
-   */
+  /** Returns the `Alternatives` for `origin`. Reuses this instance if only the run's interventions changed. */
   of(origin: AlternativesOrigin): Alternatives {
     const { run, parked, shown, switchedTo } = this.origin;
     if (origin.parked !== parked || origin.shown !== shown || origin.switchedTo !== switchedTo)
@@ -68,10 +68,7 @@ export class Alternatives {
     return this;
   }
 
-  /**
-   * Returns the current run converted to one of the other modes, chosen by its index `rank`, or null if that run is
-   * invalid. Index 0 is AP if the current mode is CP, and CP otherwise.
-   */
+  /** Returns the current run converted to the mode `modes[rank]`, or null if the result is invalid. */
   at(rank: number): Alternative | null {
     if (!this.known.has(rank)) this.known.set(rank, this.under(this.modes[rank]));
     return this.known.get(rank) ?? null;

@@ -220,7 +220,7 @@ export class ComparisonRun implements App {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // True unless the user has jumped back from the time `cameFrom` and playback has not yet returned to it.
+    // False while the user has rewound and playback has not yet caught up with the time they left.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

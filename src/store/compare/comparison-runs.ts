@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tests an intervention that had no effect in the main run on the side-by-side runs. If it affects one, it is applied
-   * to all runs; if not, `otherwise` is called. Returns false if no test was started.
+   * Checks whether an intervention that changed nothing in the main run affects a compared run. If so, applies it to
+   * all runs; if not, calls `otherwise`. Returns false if no check was started.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;
@@ -175,7 +175,7 @@ export class ComparisonRuns {
     if (changed) this.publishRuns();
   }
 
-  /** Actions for a compared run. Mode, setting and panel actions apply to it; the rest go to the main run. */
+  /** Builds a compared run's actions. Mode, setting and panel changes affect that run; all else goes to the main run. */
   private actionsOf(compared: ComparisonRun): Actions {
     const { actions } = this.ports.page;
     const change = (next: Switched): void => {

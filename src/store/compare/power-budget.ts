@@ -1,6 +1,6 @@
-/** Device facts that limit the background runs. Battery, the save-data flag and frame rate reveal power saving. */
+/** Limits background simulation to what the device can afford, judging by its battery, save-data flag and frame rate. */
 
-/** The parts of `navigator` used. The last two are Chromium-only; `getBattery` needs a secure origin. */
+/** A subset of `navigator`. `connection` and `getBattery` are Chromium-only, and `getBattery` needs a secure origin. */
 export interface Device {
   readonly hardwareConcurrency: number;
   readonly connection?: { readonly saveData?: boolean };
@@ -22,8 +22,8 @@ const WEIGHT = 0.1;
 /** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * What a device needs to simulate one other mode in the background (first row) or two (second row). `light` and `heavy`
- * are the minimum CPU cores at that traffic. `operations` is the longest history allowed, at 1 KB each.
+ * Requirements for simulating one or two extra modes in the background: the minimum CPU cores under `light` and `heavy`
+ * traffic, and the maximum `operations` in the history (1 KB each).
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },

@@ -17,8 +17,8 @@ import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
 /**
- * A run is simulated in advance under other modes only if replaying it takes at least this long. The mode that the
- * dashboard plots for comparison is always simulated.
+ * Prefetch other modes only if replaying the run takes at least this long. The mode that the dashboard plots for
+ * comparison is always prefetched.
  */
 const WORTH_MS = 200;
 /** Approximate operations per batch sent to the main thread. Larger batches would delay a frame. */
@@ -33,8 +33,8 @@ const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
   openingStep === null && comparedRuns.length === 0 && trouble === null;
 
 /**
- * True if the dashboard also charts the run under another mode, for comparison. It never does during a lesson, where
- * that would reveal the answer to a prediction question.
+ * True if the dashboard also charts the run in another mode, for comparison. False during a lesson, where the chart
+ * would give away the answer.
  */
 const isDrawn = (state: State): boolean =>
   state.showOtherMode && state.lesson === null && isOneRun(state);
@@ -69,11 +69,14 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.prefetched = (checkpoint) => this.swap(checkpoint);
-    // Update `otherMode` (the unselected mode's chart data) with every store change, so it needs no extra render.
+    // Keep the chart data of the unselected mode in step with the store, to avoid an extra render.
     store.subscribe(() => this.publish());
   }
 
-  /** Call once per frame. True for the few frames reserved for painting after the user selects a prefetched mode. */
+  /**
+   * True if the app should skip this frame's work, so that the browser can paint a newly selected run. Call exactly
+   * once per frame.
+   */
   paints(): boolean {
     return this.paintFrames-- > 0;
   }
@@ -97,7 +100,7 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // While a new run is loading (`leaving`), `slice` still describes the old run, so ignore its mode switch.
+    // Ignore `slice` while a new run is loading (`leaving`), because it still describes the old run.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
@@ -162,23 +165,23 @@ export class ModePrefetcher {
   }
 
   /**
-   * Other modes are simulated in advance by background workers. Returns the background run whose worker should load
-   * `checkpoint` and become the current one, or undefined if none should.
+   * Picks the prefetched run whose worker should load `checkpoint` and take over the display. Returns undefined if none
+   * is suitable.
    */
   private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // No background worker has simulated the new run. If the dashboard will compare it with the old run (`left`), give
-    // it to one anyway, so that the current worker can keep the old run.
+    // No background worker has the new run. Load it in one anyway if the old run (`left`) is still needed for
+    // comparison, so that the old run need not be simulated again.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
     return last;
   }
 
-  /** Puts on screen a background worker that has already simulated `checkpoint`'s run. Returns false if there is none. */
+  /** Switches the display to a background worker that has already simulated this run. Returns false if no worker has. */
   private swap(checkpoint: RunCheckpoint): boolean {
     const { view } = this.session;
     const shown = view.client;

@@ -11,8 +11,8 @@ import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
 /**
- * During playback, a background run catches up with the playback position this often, in real ms. It is just over the
- * 200 ms that a worker leaves between run summaries.
+ * Real time between updates of a prefetched run during playback. Just over the worker's 200 ms interval between run
+ * summaries.
  */
 const FOLLOW_MS = 215;
 
@@ -29,7 +29,7 @@ export class PrefetchedRun {
   /** The simulated time of the worker's latest frame. `settled` is true once its run summary has arrived too. */
   private reached = { time: 0, settled: false };
   private playhead: Micros = 0;
-  /** True if the last frame requested was at the playhead. */
+  /** True if the latest request to the worker was for the playhead's time, not for an earlier catch-up step. */
   private isNear = false;
   private sinceCaughtUpMs = Infinity;
 
@@ -124,7 +124,7 @@ export class PrefetchedRun {
       : null;
   }
 
-  /** When this prefetched run goes on screen, takes over the previous run's worker (`client`) and latest summary. */
+  /** Takes over the worker (`client`) and latest summary of the run that is leaving the screen. */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
     client.listener = this.listener;

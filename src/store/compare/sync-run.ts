@@ -4,10 +4,7 @@ import type { Intervention, Run } from '../../engine/index.ts';
 
 type Settings = Run['settings'];
 
-/**
- * True for a setting that each side-by-side run has its own value of: `asShipped` and the services' settings. The
- * exception is `serviceMicros`, which all runs share because it models the hardware.
- */
+/** True if a setting may differ between side-by-side runs. `serviceMicros` may not, because it models the hardware. */
 const isPerRunSetting = (path: string): boolean =>
   /^(?:asShipped$|services\.[^.]+\.(?!serviceMicros$))/.test(path);
 
@@ -18,7 +15,7 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // Do not copy the main run's strategy if this run uses another one: that difference is what is being compared.
+  // If this run's strategy differs from the main run's, keep it: the user is comparing the two strategies.
   const isCompared = (path: string): boolean =>
     path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(
@@ -45,8 +42,8 @@ const without = (
   acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
 
 /**
- * The main run's interventions have changed from `before` to `now`. Makes the same change to `own`, the interventions
- * of a compared run. Adding an intervention discards all later ones.
+ * Applies a change in the main run's interventions (from `before` to `now`) to a compared run's interventions (`own`).
+ * Adding an intervention discards all later ones.
  */
 export function syncInterventions(
   own: readonly Intervention[],

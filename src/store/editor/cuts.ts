@@ -59,8 +59,8 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
 const SHAPING = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
- * After the topology is edited, moves the side names of each predefined partition to the sides that it now creates.
- * Skips a partition that no longer splits the network, or whose named groups were not its sides before.
+ * Updates the named sides of each predefined partition after a topology edit. Skips a partition that no longer splits
+ * the network, or whose sides were already out of sync.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (SHAPING.every((list) => before[list] === after[list])) return after;
@@ -77,7 +77,10 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   return cuts.every((cut, i) => cut === after.cuts[i]) ? after : { ...after, cuts };
 }
 
-/** A new predefined partition that isolates the first site that has none yet. Null if there are no links. */
+/**
+ * Creates a named partition that isolates one site: the first that has hosts and no partition named after it. Null if
+ * the draft has no links.
+ */
 export function newCut(draft: Scenario): NamedCut | null {
   const taken = new Set(draft.cuts.map(({ id }) => id));
   const site = draft.sites.find(

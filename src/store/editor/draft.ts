@@ -38,7 +38,10 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** Names the case study's fields that lost items because those referred to something deleted from the draft. */
+/**
+ * Names the case study fields from which items were dropped. An item is dropped if it refers to something that the
+ * draft no longer has.
+ */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {

@@ -32,7 +32,7 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly store: StoreApi<Editing>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
-  /** Removes the item at the path `item` from the draft. The editor's `took` counts the dependents deleted with it. */
+  /** Applies a `change` that removes the item at path `item`. Counts the dependent items removed with it in `took`. */
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly leave: () => void;

@@ -189,7 +189,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   if (entry.kind === 'set') {
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
-    // Keep an entry whose path names no host or link: the admission rate, or a bad path that validation reports.
+    // Nothing to rename if the path is the admission rate or is invalid. Validation reports invalid paths.
     if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
   }
@@ -205,7 +205,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // `hosts` lists Raft voters. Replace a deleted one with the target host (`where`), so the list is never empty.
+      // `hosts` lists Raft voters. To keep the list non-empty, replace each deleted host with `entry.host`.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

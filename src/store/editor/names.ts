@@ -69,7 +69,7 @@ export interface InvalidName {
   readonly text: string;
 }
 
-/** Rechecks a name that the editor rejected. Returns its problem, or null if it is now valid or its entity is gone. */
+/** Revalidates a name that the editor rejected. Returns null if the name is now valid or the entity was deleted. */
 export function invalidNameProblem(
   draft: Scenario,
   { thing: entity, text }: InvalidName,
@@ -95,8 +95,8 @@ export interface DraftRevision {
 }
 
 /**
- * `strays` are renames that the user typed but that were invalid at the time. After an edit, this applies those that
- * are now valid, and discards those whose entity was removed.
+ * Retries the user's invalid renames (`strays`) after an edit. Applies those that are now valid, and drops those whose
+ * target was removed.
  */
 export function applyValidNames({ draft, strays }: DraftRevision): DraftRevision {
   let now = draft;

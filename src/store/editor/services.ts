@@ -201,8 +201,8 @@ function withKeyName(draft: Scenario, id: string, from: string, to: string): Sce
 }
 
 /**
- * Replaces the service's keys and their initial values. `keys` assigns data types by key prefix: a renamed key keeps
- * its type, and a prefix that no longer matches any key is dropped.
+ * Replaces the service's keys and initial values. A renamed key keeps its data type, and unused data type settings are
+ * dropped.
  */
 function withKinds(
   { keys, ...rest }: ServiceSettings,

@@ -54,7 +54,10 @@ export function mapStrategySettings(
   };
 }
 
-/** Applies `rename` to a value that is an id or a list of ids, dropping those mapped to null. Null if all are dropped. */
+/**
+ * Renames an id, or each id in a list. An id that `rename` maps to null is dropped. Returns null if every id was
+ * dropped.
+ */
 function renamed(value: Setting['value'], rename: Rename): Setting['value'] | null {
   if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
   const left = value.flatMap((item) => (typeof item === 'string' ? rename(item) : item) ?? []);
@@ -101,8 +104,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The item's new name matches the wildcard, but its old name did not. Unless the item already had this setting,
-    // replace the wildcard with one setting for each of the other matching items.
+    // The rename must not give the item a new setting. So unless the item already had this setting, expand the wildcard
+    // into explicit settings for the other matching items.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -128,8 +131,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * `own` is a setting for the keys with prefix `group`. Returns the prefixes that it must apply to after a key is
-   * renamed: `group` if other keys still match it, and the key's new name if the key would otherwise lose the setting.
+   * Returns the key prefixes that the setting `own` needs after the rename. Keeps its current prefix (`group`) if any
+   * key still matches, and adds the new key name if that key would lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -138,7 +141,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // Check whether the key-name prefix that matches the new name (`joins`) already has this setting and value.
+    // Check whether the renamed key already gets this setting and value from its new prefix (`joins`).
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;

@@ -20,8 +20,8 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
 }
 
 /**
- * Returns a strategy's settings (`all`) with a fix for each client whose host would not belong to the client's service:
- * an added setting moves that client to the service's first host.
+ * Extends a strategy's settings (`all`) so that every client uses a host of its own service. A client that would not is
+ * moved to the service's first host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   let settings = [...all];
@@ -45,7 +45,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Keep non-service settings, and a strategy's own `hosts` list, which may add a host that the service lacks.
+    // Only service settings need adjusting. Leave a `hosts` list as it is, since a strategy may add hosts.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -30,7 +30,9 @@ const isListed = (list: string): list is Listed => LISTED.some((each) => each ==
 
 const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
 
-/** The editor items that stay expanded when `draft` changes to `next`. Those whose list index shifts are collapsed. */
+/**
+ * Returns the editor items that stay expanded when `draft` becomes `next`. An item collapses if its list index changes.
+ */
 export function stillUnfolded(
   unfolded: ReadonlySet<string>,
   draft: Scenario,

@@ -38,7 +38,7 @@ export interface BugSearch {
 
 const NOTHING: BugSearchState = { mistake: null, runs: 0, broken: false, failed: null };
 
-/** How long before the violation playback starts, so that the healthy state is visible first. */
+/** Playback starts this long before the violation, so that the user first sees the healthy state. */
 const BEFORE: Micros = 2_000_000;
 
 const isOf = ({ seed, settings }: Run, { run }: BugSearchResult): boolean =>

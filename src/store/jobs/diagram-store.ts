@@ -94,10 +94,10 @@ export function diagramClients(scenario: Scenario): readonly number[] {
 type Shown = Pick<State, 'playhead' | 'frontier'>;
 type Now = Shown & Pick<State, 'run' | 'scenario' | 'slice'>;
 
-/** The latest time that the diagram may show: never beyond what has been played. */
+/** The latest time that the diagram may show, which is the furthest point played so far. */
 export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(playhead, frontier);
 
-/** Time shown after the last activity, to include its effects. */
+/** How far the diagram extends past the last activity, so that the activity's effects are visible. */
 const LINGERS: Micros = 1_000_000;
 
 /** If the run has long been idle, returns a time just after its last activity, for the diagram to end at. Else null. */
@@ -111,7 +111,7 @@ export function lastScene({ playhead, run, scenario, slice }: Now): Micros | nul
   return playhead - last > REACH / 2 ? last + LINGERS : null;
 }
 
-/** Returns the end time of the space-time diagram. Seeking back to a time that it already shows does not move the end. */
+/** Returns the space-time diagram's end time, which stays fixed when the user seeks within the diagram. */
 function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
   const { playhead } = now;
   const last = shownUntil(now);
@@ -123,7 +123,10 @@ function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
 }
 
 const MOST_DEATHS = 3;
-/** The worker counts as hung after this much silence. The limit is generous, as it is silent while building a diagram. */
+/**
+ * Timeout after which a silent worker counts as hung. It is long because a worker sends nothing while it builds a
+ * diagram.
+ */
 const SILENCE_MS = 10_000;
 /** Maximum pause between diagram requests. The pause grows with the time the last diagram took. */
 const REST_MAX_MS = 800;

@@ -43,7 +43,7 @@ export interface HistoryCheckState {
   readonly chosen: number | null;
   /** The position of the history whose details the user last viewed before going back to the list of histories. */
   readonly left: number | null;
-  /** Progress of the second check of the selected history, which produces its detailed report; null if not running. */
+  /** Progress of rechecking the selected history to build its detailed report; null if not running. */
   readonly again: HistoryCheckProgress | null;
   /** The properties that the selected history satisfies and violates; null until known. */
   readonly promises: HistoryReport | null;
@@ -188,8 +188,8 @@ function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
 }
 
 /**
- * Replaces a history's result with `again`, the result of checking it a second time, and updates the counts per
- * finding. The list of data models that suit the history (`fits`) is kept from the first check.
+ * Replaces a history's result with the rechecked result `again`, and updates the counts. Keeps the original list of
+ * matching data models (`fits`).
  */
 function replaced(
   { histories, counts }: HistoryCheckState,

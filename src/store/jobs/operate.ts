@@ -21,7 +21,7 @@ export interface OperateState {
   readonly thresholds: Thresholds;
   readonly targets: Targets;
   readonly showsTruth: boolean;
-  /** The incident report for the run on screen, and the run in which it was measured. */
+  /** The displayed run and its incident report. */
   readonly live: { readonly run: Run; readonly incident: Incident } | null;
   readonly running: 'advice' | 'battery' | 'break' | null;
   readonly failed: boolean;
@@ -36,7 +36,7 @@ export interface OperateState {
     readonly plan: BatteryPlan | null;
     readonly incidents: Incidents;
   } | null;
-  /** Progress of the search for faults that break `run`, for each kind of harm in `GOALS`, in that order. */
+  /** Progress of the search for faults that break `run`. `goals` has one entry for each of `GOALS`, in order. */
   readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
 }
 
@@ -47,8 +47,8 @@ const isSameSystem = (a: Run, b: Run): boolean =>
   (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
 
 /**
- * Returns those stored results of the fault test suite (`battery`) and of the fault search that apply to `run`. They
- * also apply if `run` is one of the runs that the suite or the search generated.
+ * Returns the stored results of the fault test suite (`battery`) and the fault search, each only if it applies to
+ * `run`. Results apply to the original run and to the runs generated from it.
  */
 export function resultsFor(run: Run, { battery, search }: OperateState) {
   const [tested, searched] = [

@@ -21,7 +21,10 @@ const PACE = 2;
 const BEFORE: Micros = 4_000_000;
 const LASTS: Micros = 16_000_000;
 
-/** Starts a preview and returns a function that stops it. If `still`, shows one frame from after the fault. */
+/**
+ * Starts an animated preview of a case study and returns a stop function. If `still` is true, shows a single frame from
+ * after the first fault.
+ */
 export function preview(
   system: SystemRecord,
   still: boolean,

@@ -1,8 +1,8 @@
 import type { OpenTrial } from '../../worker/batch/client.ts';
 
 /**
- * Starts a batch worker and returns a function that closes it and ignores late messages. If it cannot start, calls
- * `died` and returns null.
+ * Starts a batch worker and returns a stop function. No callback fires after stopping. If the worker cannot start,
+ * calls `died` and returns null.
  */
 export function startTrial(open: OpenTrial, ...[question, hear, died]: Parameters<OpenTrial>) {
   let isOpen = true;

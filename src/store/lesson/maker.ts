@@ -1,4 +1,7 @@
-/** Turns a run and a teacher's notes into a lesson. Wrong quiz answers come from other modes and partitions. */
+/**
+ * Turns a run and a teacher's notes into a lesson. The quiz's wrong answers are the run's results under other modes and
+ * partitions.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import {
@@ -95,7 +98,9 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
     acts: interventions.filter((act) => act.at === at),
   }));
 
-/** The metrics that a learner can be asked to predict; first those of clients that send a request at or after `from`. */
+/**
+ * Lists the metrics that a learner can be asked to predict. The results of requests sent at or after `from` come first.
+ */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>
     act.kind === 'invoke' && act.at >= from
@@ -185,7 +190,10 @@ function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly 
 
 const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly LessonReadings[]>>>();
 
-/** Measures the metric `name` at these moments of the runs. Results are cached, so that text edits rerun nothing. */
+/**
+ * Measures the metric `name` at each moment in `sittings`. Cached, so that editing the lesson's text reruns no
+ * simulation.
+ */
 function read(
   open: OpenExaminer,
   material: LessonSourceRun,

@@ -39,7 +39,7 @@ const isRemark = (step: LessonStep): boolean =>
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** True if the step's exercise needs the simulation to play, i.e. it allows more than changing the mode (`rule`). */
+/** True if the step's exercise needs the simulation to play. Changing only the mode (`rule`) does not. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -48,7 +48,7 @@ export class Player {
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /** The lesson and step that this player last wrote to the app state. A mismatch means that a link was opened. */
+  /** The current lesson and step. If the app state differs from this, a link has changed the lesson. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
@@ -149,8 +149,8 @@ export class Player {
   }
 
   /**
-   * Plays the answer at index `position` in the CAP proof exercise. Each answer has two executions, with and without a
-   * payment, and `pays` picks one. By default, plays one in which the answer fails.
+   * Plays an execution for answer number `position` of the CAP proof exercise. `pays` selects the execution with or
+   * without a payment; by default, one that refutes the answer.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
@@ -345,7 +345,8 @@ export class Player {
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    // A shortcut can restart the run or move past the lesson step's end. Replay the step, or seek back to its end.
+    // Keep the app within the lesson step. If the run was replaced, replay the step. If the playhead passed the step's
+    // end, seek back.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);

@@ -48,7 +48,7 @@ export interface LessonProgress extends Attempt {
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
   readonly step: number;
-  /** Length in minutes of the teacher's presentation that is under way; 0 if there is none. */
+  /** The length in minutes of the classroom presentation in progress, or 0 if there is none. */
   readonly talk: number;
   readonly visit: number;
   /** Grading results of the steps simulated so far, in order. */
@@ -82,8 +82,8 @@ export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined
   lesson?.steps[step];
 
 /**
- * False while the learner has yet to answer a prediction question in the current or next lesson step. Until then, the
- * map must not give the answer away.
+ * False if the current or next lesson step has an unanswered prediction question. The map must not give the answer
+ * away.
  */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';

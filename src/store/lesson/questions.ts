@@ -60,7 +60,7 @@ export async function gradeLessons(
   return new Map(lessons.map((lesson) => [lesson, marks.splice(0, lesson.steps.length)]));
 }
 
-/** Measures the named metrics in each of the runs in `sittings`, which must not be empty. */
+/** Measures the named metrics once for each run and time in `sittings`, which must not be empty. */
 export async function readingsOf(
   open: OpenExaminer,
   names: readonly string[],

@@ -67,8 +67,8 @@ export class Director {
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // The user pressed Next while the worker was busy. Apply that press now, unless the intro has since begun
-      // prompting for an action, because Next would then perform that cut or payment.
+      // Apply a press of Next that was deferred while the worker was busy. Drop it if the intro now asks for a cut or a
+      // payment, so that the press does not trigger that action.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }
@@ -83,7 +83,7 @@ export class Director {
 
   event(event: OpeningEvent): void {
     if (!this.opening) return;
-    // Ignore user actions while the worker is busy, as they need a displayed frame. Next (`proceed`) is deferred.
+    // Ignore user actions until the worker has delivered a frame. A press of Next (`proceed`) is saved for later.
     if (event.kind !== 'tick' && this.session.busy) {
       if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;

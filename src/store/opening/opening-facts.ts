@@ -73,7 +73,10 @@ export function commonValue(signs: readonly (number | null)[]): number | null {
   return signs.every((value) => value === first) ? first : null;
 }
 
-/** Updates the facts that the guided intro reports, such as the leader. `signs` holds each replica's shown value. */
+/**
+ * Updates the facts that the guided intro narrates, such as who the leader is. `signs` holds the value displayed for
+ * each replica.
+ */
 export function updateOpeningFacts(
   facts: OpeningFacts,
   part: OpeningPart,

@@ -18,14 +18,11 @@ export interface OpeningScriptStep {
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
   /**
-   * How much simulated time this step plays. The intro plays its events in two modes; with 'same-moment', the replay in
-   * the second mode stops where the first one did.
+   * How much simulated time this step plays. 'same-moment' is for the intro's replay in another mode: it plays to where
+   * the first run stopped.
    */
   readonly plays: Micros | 'same-moment';
-  /**
-   * How long the caption stays on screen for reading, in ms, counted from when the results that it reports are known.
-   * With Infinity, it stays until the user presses a button.
-   */
+  /** Reading time for the caption in ms, counted from when its results are known. Infinity waits for a button press. */
   readonly reads: number;
   /**
    * An extra condition for ending this step of the guided intro. It is checked after the step's simulated duration has

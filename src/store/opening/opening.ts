@@ -73,7 +73,7 @@ export type OpeningEffect =
   | { readonly kind: 'replay'; readonly mode: Mode; readonly from: Micros }
   /** Rewind to an earlier prompt of the guided intro, and discard the interventions made since then. */
   | { readonly kind: 'go-back'; readonly to: Micros; readonly rule: 'first' | 'same' }
-  /** With reduced motion, replaces animation by a jump to the next network hop of the messages in flight. */
+  /** Jump to the next network hop of the messages in flight. Used instead of animation under reduced motion. */
   | { readonly kind: 'hop' }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
@@ -261,8 +261,8 @@ function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
 }
 
 /**
- * Handles the Next button while the intro is not asking the user to act. If the step has finished playing, skips the
- * wait for reading its caption. Otherwise, with reduced motion, advances by one network hop.
+ * Handles Next when the intro is not prompting the user. After the step has played, Next skips the reading pause.
+ * Before that, it advances one network hop, but only with reduced motion.
  */
 function skipAhead(opening: Opening, context: OpeningContext): OpeningTransition {
   if (context.playhead < opening.gate) {
@@ -280,7 +280,7 @@ function tick(
   const facts = event.slice
     ? updateOpeningFacts(opening.facts, opening.part, context.scenario, event.slice, event.signs)
     : opening.facts;
-  // The time allowed for reading this step's caption starts only once the results that the caption describes are known.
+  // Start the caption's reading timer only once the results that it describes are known.
   const complete =
     opening.screenMs > 0 ||
     !stage.until ||
@@ -295,8 +295,8 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // With reduced motion, pressing Next before the step's results are known (`screenMs` is then Infinity) advances by
-    // one network hop, and then waits for another press.
+    // The user pressed Next (`screenMs` is Infinity) before this step's results were known. With reduced motion,
+    // advance one network hop and wait for another press.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }

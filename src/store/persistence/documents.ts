@@ -142,7 +142,10 @@ function asLink(file: RunFile): OpenResult {
   return { ok: true, link, doubt: { key: 'file', parameters } };
 }
 
-/** A notice if the trace hash or engine revision at the link's playhead differs from the sender's, else null. */
+/**
+ * Returns a notice if a shared link replays with a different engine revision or trace hash than the sender had.
+ * Otherwise returns null.
+ */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
   if (link.run.engineRevision === ENGINE_REVISION) {
     const same = link.prefixHash === null || link.prefixHash === state.slice.prefixHash;

@@ -31,7 +31,10 @@ export interface Saved {
   readonly openingSeen: boolean;
   /** Chosen playback speed in simulated seconds per real second; null means Auto. */
   readonly speed: number | null;
-  /** URL fragment of the free-play run. Null if there is none; '' if it is too large for a link and is stored as text. */
+  /**
+   * The free-play run as a URL fragment, or null if there is no run. '' means that the run is too large for a link and
+   * is stored separately.
+   */
   readonly fragment: string | null;
   /** The playhead, stored separately for a run that is too large for a link. */
   readonly playhead: Micros;
@@ -111,7 +114,7 @@ export function writeRunText(storage: Storage, text: string): void {
   try {
     storage.setItem(RUN_KEY, text);
   } catch {
-    // Storage is full or blocked. Clear any older run, which would be restored in place of this one.
+    // Storage is full or blocked. Clear any older run, so that it is not restored by mistake.
     if (text !== '') writeRunText(storage, '');
   }
 }

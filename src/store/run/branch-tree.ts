@@ -8,8 +8,8 @@ export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
   /**
-   * The ids of the saved branches that this node stands for, newest first. A branch that is a prefix of another shares
-   * its node. Empty for the current run if it is not saved.
+   * The ids of this node's saved branches, newest first. Two branches share a node if one is a prefix of the other. The
+   * list is empty if the node is the current, unsaved run.
    */
   readonly branches: readonly number[];
   readonly name: string | null;
@@ -58,8 +58,8 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Find a listed entry that already covers this branch: one that is the same run or, failing that, the oldest one
-    // that is identical to it for as far as the branch was played.
+    // Look for an entry to merge this branch into. Prefer one with the same run; otherwise take the oldest that matches
+    // the played part of the branch.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines
@@ -72,7 +72,7 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
     lines[lines.indexOf(line)] = {
       ...line,
       branches: [...line.branches, id],
-      // If several merged branches have a name, keep the one that `line` already has, which is the most recent.
+      // When branches merge into one line, keep the name of the most recent named branch.
       name: line.name ?? name,
       until: Math.max(line.until, shownUntil),
     };
@@ -117,7 +117,7 @@ export function otherBranches(
 
 /** The differences between two runs: interventions that are in only one of them, or in both at different times. */
 export interface RunDifference {
-  /** The first of these fields in which the two runs differ. Null if they differ at most in their interventions. */
+  /** The first part of the setup in which the two runs differ, or null if their setups are the same. */
   readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
   readonly here: readonly Intervention[];
   readonly there: readonly Intervention[];

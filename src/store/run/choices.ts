@@ -68,7 +68,10 @@ function choicesOf(
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/** The modes or strategies to compare side by side: the displayed key's list, else the case study's, else all modes. */
+/**
+ * The modes or strategies to compare side by side. Uses the choices declared for the displayed key, falling back to the
+ * case study's choices and then to all modes.
+ */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
@@ -97,15 +100,15 @@ const pathsOf = ({ options }: Control): string[] => [
 ];
 
 /**
- * True if the base scenario's value at `path` is one that an option of this control sets. The scenario may then have
- * that option built in, so its value cannot be taken as the field's default.
+ * True if the base scenario already has one of the options' values at `path`. That value may then not be the field's
+ * default.
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
     settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
   );
 
-/** Returns the default value of the scenario field at `path`, used when the control's selected option does not set it. */
+/** The value that the scenario field at `path` has when the selected option does not set it. */
 const usualValue = (control: Control, path: string): unknown =>
   valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
 
@@ -131,8 +134,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches all of the current settings. Fall back to an option that alone matches the current value of one
-  // of its settings, such as the name of an injected bug.
+  // No option matches exactly. Look for one that a single setting identifies, such as a bug's name.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -150,16 +152,16 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // If this control governs the mode, the mode must be set in two cases: the chosen option names a mode, or the run
-  // already has one, which would override the option's strategy.
+  // Set the mode if the option names one. Also set it if the run has an explicit mode, which would otherwise override
+  // the mode of the option's strategy.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  // `implied` is the settings of the option's strategy. It is undefined if the scenario has no such strategy, as can
-  // happen when a custom scenario reuses a case study's controls.
+  // The settings of the option's strategy. Undefined if the scenario lacks that strategy, as when a custom scenario
+  // reuses a case study's controls.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // Choosing another strategy drops the settings of the old one (`before`). `staying` lists those that this control
-  // does not govern; they are kept as individual settings.
+  // Switching strategy drops all settings of the old strategy (`before`), so explicitly keep those that this control
+  // does not govern.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

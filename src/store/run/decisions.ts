@@ -16,7 +16,7 @@ export function decisionsOf(run: Run): Decision[] {
 
 const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
 
-/** The setting changes that reset all scripted timeline entries to their defaults. */
+/** Returns the setting changes that restore each scripted event's default time and on/off state. */
 export const resetDecisions = ({ settings }: Run): SettingChange[] =>
   settings
     .filter(({ path }) => DECISION_PATH.test(path))

@@ -14,7 +14,10 @@ export const anyBroken = ({ cuts, faults }: Pick<RunSummary, 'cuts' | 'faults'>)
 
 const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
 
-/** True if a network fault was injected up to the playhead, so measured latencies do not reflect a healthy network. */
+/**
+ * True if a network fault was injected at or before the playhead. If so, the measured latencies are not those of a
+ * healthy network.
+ */
 export const wasCut = ({
   run,
   scenario,

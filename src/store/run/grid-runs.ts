@@ -17,14 +17,15 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // Record the base scenario, so that the next variant that the user opens is derived from it, not from this one.
+    // Record the base scenario, so that later variants are derived from the base and not from this variant.
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // A run's settings override its strategy's, so drop the variant's settings that the strategy also sets.
+  // The strategy must take precedence over the variant, so drop the variant's settings that would override it.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // Move a setting for the service's mode to the run's `mode` field, or it would override the user's mode toggle.
+  // If the variant sets the service's mode, use the run's `mode` field instead. Left as a setting, it would override
+  // the mode that the user selects.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -4,7 +4,7 @@ import { isServed } from '../../engine/internal.ts';
 import { leadingViolation, outcomesOf, witnessesOf } from './recounts.ts';
 import { RunningCount } from './running-count.ts';
 
-/** Counts of completed operations from one site to one replica. */
+/** Counts of the completed requests that clients at one site sent to one replica. */
 export interface RequestCounts extends Pick<OperationRecord, 'place' | 'service' | 'replica'> {
   /** Index in the operation history of the first operation counted. */
   first: number;
@@ -38,7 +38,10 @@ class RequestCounter {
   }
 }
 
-/** `always` counts requests over the whole run, `lately` since the latest cut. Having both avoids recounts. */
+/**
+ * Two cached counters, so that neither has to start over: `always` covers the whole run, `lately` the time since the
+ * latest cut.
+ */
 const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 
 /** Counts requests per site and replica since the current link cut began, or for the whole run if none. */

@@ -5,8 +5,8 @@ import type { RunSession } from './session.ts';
 import type { State } from '../state/state.ts';
 
 /**
- * While a violation is being explained, the playhead is moved back to it. This ends that view and restores the previous
- * playhead. Returns false if no violation was being shown.
+ * Stops showing a violation, and returns the playhead to where it was before. Returns false if no violation was being
+ * shown.
  */
 export function leaveMoment(store: StoreApi<State>, session: RunSession): boolean {
   const { moment, cameFrom } = store.getState();
@@ -25,7 +25,10 @@ export function forgetWithRun(store: StoreApi<State>): void {
   });
 }
 
-/** Returns the state update that clears `cameFrom`, the time the user jumped back from, once playback reaches it. */
+/**
+ * Returns a state update that clears `cameFrom` once playback is back at that time. `cameFrom` is where the playhead
+ * was before the user jumped back.
+ */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 

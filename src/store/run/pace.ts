@@ -38,7 +38,7 @@ export interface PaceInput extends Tempo {
 }
 
 export interface Tempo {
-  /** Slow-motion speed for the user's own requests, at which a network hop of median latency takes 0.5 s on screen. */
+  /** Playback speed during the user's own requests. It is chosen so that a typical network hop takes 0.5 s on screen. */
   readonly handFactor: number;
   /** True if the clients send requests automatically, so that the run has no idle periods. */
   readonly busy: boolean;
@@ -74,7 +74,7 @@ export function typicalLatency(latency: LatencySpec): Micros {
 /** Links with less than this fraction of the slowest link's latency are ignored when choosing the slow-motion speed. */
 const WIRING = 0.1;
 
-/** The playback speed, rounded to 1/n, at which a median network hop takes half a real second. */
+/** The slow-motion speed (a fraction 1/n) at which the median network hop takes about half a second on screen. */
 export function slowMotionFactor(scenario: Scenario): number {
   const all = scenario.fibres.map((fibre) => typicalLatency(fibre.latency)).sort((a, b) => a - b);
   const hops = all.filter((micros) => micros >= WIRING * (all.at(-1) ?? 0));
@@ -145,8 +145,8 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextUserMoment ?? null;
-  // Playback speeds up gradually. It slows down gradually as the next message of a user's request approaches, but drops
-  // to a lower target speed at once, as after an intervention.
+  // Speed up gradually, but apply a lower `target` at once. Also brake smoothly before the next message of a user's
+  // request.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

@@ -13,8 +13,8 @@ export const GAP_MS = 500;
 const STEP: Micros = 18_000;
 
 /**
- * The time that one press advances to in step-by-step playback. It is `next`, the time of the next event, but at least
- * `STEP` after the playhead and never later than the limit `gate`.
+ * Where one press moves the playhead in step-by-step playback: to the next event, but at least `STEP` ahead and never
+ * past `gate`.
  */
 export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
   Math.min(gate, Math.max(next, playhead + STEP));

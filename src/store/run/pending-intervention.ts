@@ -1,4 +1,7 @@
-/** If the worker dies before acknowledging an intervention, resends it once, when the new worker reaches its time. */
+/**
+ * Retries an intervention once if the worker dies before acknowledging it. The retry waits until the new worker has
+ * simulated up to the intervention's time.
+ */
 import type { Micros } from '../../engine/index.ts';
 
 interface PendingAction {

@@ -1,4 +1,4 @@
-/** A seek still in progress. It buffers state updates until it ends, to keep the screen consistent. */
+/** A seek in progress. State updates are held back until the seek ends, so that the screen stays consistent. */
 import type { Micros } from '../../engine/index.ts';
 import type { Metrics, State } from '../state/state.ts';
 
@@ -24,7 +24,7 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /** The metrics of the replay so far, with their scenario: the one being loaded, or else the one on screen (`shown`). */
+  /** Pairs the replay's metrics so far with the scenario being loaded. If none is loading, uses `shown`. */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

@@ -13,7 +13,7 @@ export interface ViewPorts extends Pick<
   EngineListener,
   'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
-  /** Called with each frame to show. `ended` is the seek that the frame completes, with its withheld updates, or null. */
+  /** Called with each frame to show. If the frame completes a seek, `ended` is that seek; otherwise it is null. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
 }
@@ -41,7 +41,7 @@ export class RunView {
   readonly frames = new Frames();
   /** The worker's preview of upcoming events, or null while unknown. */
   outlook: Outlook | null = null;
-  /** The simulated time for which the worker has sent all state; -1 if none. */
+  /** The time of the last frame for which the run summary and all open panels were up to date; -1 if none. */
   settledAt: Micros = -1;
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
   outdated = false;
@@ -68,7 +68,8 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Show partial metrics only while a changed run replays. A seek within one run leaves the charts valid.
+        // Show partial metrics only while an edited run is being replayed. After a plain seek, the charts are still
+        // valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -86,8 +87,8 @@ export class RunView {
   }
 
   /**
-   * Switches to another worker's `client`, which has already simulated the run to be shown. Displays `snapshot`
-   * immediately if it is given. The old client is paused, and the caller must give it a new listener.
+   * Switches to `client`, whose worker has already simulated the new run, and shows `snapshot` at once if given. The
+   * old client is paused; the caller must give it a new listener.
    */
   switchTo(
     client: EngineClient,
@@ -125,7 +126,10 @@ export class RunView {
     else this.news = { ...this.news, ...news };
   }
 
-  /** Starts a seek to the time `to` or, if null, to the first frame that arrives. `anew` means that the run changed. */
+  /**
+   * Starts a seek to time `to`. If `to` is null, the seek ends at the next frame. `anew` is true when loading a
+   * different run.
+   */
   lead(to: Micros | null, anew: boolean): void {
     this.seek = new PendingSeek(to, anew);
     this.reached = 0;
@@ -134,8 +138,8 @@ export class RunView {
   }
 
   /**
-   * Starts a seek to another time in the same run. If a seek in progress is holding a new scenario that is not yet
-   * shown, this seek takes it over, because the worker sends the scenario only once.
+   * Starts a seek within the same run, replacing any seek in progress. A scenario still waiting to be shown is kept,
+   * because the worker sends it only once.
    */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};

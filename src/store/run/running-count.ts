@@ -61,8 +61,8 @@ export class RunningCount<C extends HistoryCounter> {
   private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**
-   * Returns a counter that has processed all `operations`. It is cached, so the next call mutates it. A new one is made
-   * with `create` if the history was replaced or rewound, or if `fits` rejects the cached one.
+   * Returns a counter that is up to date with `operations`. Later calls reuse and mutate the same counter, unless the
+   * history was replaced or rewound, or `fits` returns false.
    */
   of(operations: Operations, create: () => C, fits: (counter: C) => boolean = () => true): C {
     const [first] = operations;

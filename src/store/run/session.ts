@@ -38,7 +38,7 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** The time limit for a jump to the next event that is waiting for the worker's reply. Null if none is waiting. */
+  /** The `gate` argument of a `hop` call that is waiting for the worker to simulate further, or null. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -137,7 +137,7 @@ export class RunSession {
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /** After a run fails, falls back to the latest earlier run not yet tried. Reports a crash if none is left. */
+  /** Recovers from a failed run by loading the most recent fallback run. Reports a crash if none is left. */
   private fallBack(detail: string, why: RunFailure): void {
     const next = this.fallbacks.next();
     if (!next) {
@@ -206,12 +206,14 @@ export class RunSession {
     this.commit({});
   }
 
-  /** Moves the playhead to the next notable event, but not past `gate`. Replaces animation under reduced motion. */
+  /**
+   * Jumps to the next notable event, but not past the time `gate`. Used instead of animation when reduced motion is on.
+   */
   hop(gate: Micros): void {
     if (this.busy) return;
     const next = this.view.outlook?.nextMoment ?? null;
     if (!this.view.outlook || (next === null && this.view.outlook.until < gate)) {
-      // The worker has not simulated that far. Request a frame and jump when it arrives, so the press is not lost.
+      // The worker has not simulated that far yet. Request a frame, and retry the jump when it arrives.
       this.hopGate = gate;
       this.view.settledAt = -1;
       return;
@@ -219,7 +221,7 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** While a new run is loading, holds the run being replaced (`run` is null on the first load). Otherwise null. */
+  /** Null unless a new run is loading. `run` is the run being replaced, or null on the first load. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }

@@ -40,7 +40,10 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /** `mode` is the current mode, and `rule` the one whose settings are shown. Editing them switches the run to `rule`. */
+  /**
+   * `mode` is the run's current mode. `rule` is the mode whose settings are shown; editing a setting switches the run
+   * to that mode.
+   */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
@@ -54,7 +57,7 @@ export interface Tunable {
   readonly patience: ClientTimeouts;
 }
 
-/** The deadline and retry count of the user-driven clients. Each is null if those clients differ in it. */
+/** The deadline and retry count shared by the clients that the user controls. A field is null if their values differ. */
 export interface ClientTimeouts {
   readonly clients: readonly string[];
   readonly deadline: Micros | null;

@@ -1,4 +1,7 @@
-/** Stores Tunable mode's quorum options as run settings, so that links include them. Other modes set them aside. */
+/**
+ * Stores Tunable mode's quorum options as run settings, so that share links include them. They are set aside while
+ * another mode is selected.
+ */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
 import { enabledBugs } from './fault-status.ts';
@@ -20,7 +23,7 @@ export const MODE_FIELDS = [
 ] as const;
 export type ModeField = (typeof MODE_FIELDS)[number];
 
-/** The settings for the number of replicas, overall or per region. Unlike read repair, they survive a mode change. */
+/** The replication factor settings, overall and per region. Unlike `MODE_FIELDS`, they survive a mode change. */
 export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
 export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 
@@ -46,7 +49,9 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
-/** If `changes` turn off an injected bug, also deletes the bugs written into a custom scenario, which would stay on. */
+/**
+ * If `changes` turn off an injected bug, removes all bugs from a custom scenario too. Otherwise they would stay active.
+ */
 function withoutBugs(
   scenario: Run['scenario'],
   changes: readonly SettingChange[],
@@ -65,8 +70,8 @@ function withoutBugs(
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
- * Applies the `changes` that turn off a circuit breaker, capacity limit or rate limit, by deleting that field from a
- * custom scenario. These fields have no "off" value; they are off only when absent.
+ * Deletes from a custom scenario each circuit breaker, capacity limit or rate limit that `changes` turns off. These
+ * fields have no "off" value.
  */
 function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
@@ -92,7 +97,7 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
-/** The last run passed to `switched`, with its resolved scenario. It is cached because each mode passes the same run. */
+/** Caches the resolved scenario, because `switched` is often called on the same run once for each mode. */
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**

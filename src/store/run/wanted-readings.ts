@@ -1,4 +1,4 @@
-/** Tracks which metrics (`Reading`) components subscribe to, and when to request them from the worker. */
+/** Tracks the metrics that UI components subscribe to, and decides when to request them from the worker. */
 import type { Micros } from '../../engine/index.ts';
 import type { RunQuery } from '../../worker/shared/messages.ts';
 import type { State, TimelineRequest } from '../state/state.ts';

@@ -1,4 +1,7 @@
-/** Undo history of whole-run changes (mode, settings, seed, restart, replacement), in one sequence with interventions. */
+/**
+ * Undo and redo for changes to the whole run, such as a new mode or seed. They share one undo sequence with
+ * interventions.
+ */
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
 
 export interface RunVersion {
@@ -46,7 +49,7 @@ function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersi
   return staying ? { ...to, playhead: now.playhead, frontier: now.frontier } : to;
 }
 
-/** Undoes the last change. Null if there is none, or a later intervention must be undone first. */
+/** Undoes the last change. Returns null if there is no change, or if a later intervention must be undone first. */
 export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
   const last = done.at(-1);
   if (!last) return null;

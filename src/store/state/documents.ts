@@ -44,8 +44,8 @@ export interface DocumentState {
 
 export interface DocumentActions {
   /**
-   * Opens the run encoded in a link's URL fragment, or shows an error notice if it is invalid. If `story` is given, the
-   * run plays at once, with `story` as a notice and with `panel` open.
+   * Opens the run encoded in a URL fragment, or shows an error if the fragment is invalid. Passing `story` also starts
+   * playback, shows that text as a notice and opens `panel`.
    */
   readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */

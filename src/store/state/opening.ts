@@ -18,7 +18,7 @@ export type OpeningStepId =
 /** The action that a step of the guided intro asks of the user. Null if the step advances by itself. */
 export type OpeningPrompt =
   | 'cut' // cut links by dragging across the map, or press `Cut it for me`
-  | 'pay' // make the client Asha's Rs 400 payment
+  | 'pay' // prompts the user to pay Rs 400 as the client Asha
   | 'rule' // switch from CP to AP
   | 'repair'
   | 'next' // go to the next step (at the end of the narration, in presenter view or with reduced motion)

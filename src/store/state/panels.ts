@@ -1,5 +1,8 @@
 export interface PanelDescriptor {
-  /** The More menu section that lists this panel, if any. 'destination' appears only when the page header is hidden. */
+  /**
+   * The section of the More menu that lists this panel, if any. The 'destination' section is shown only when the page
+   * header is hidden.
+   */
   readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
   /** Set if the button that opens the panel is hidden during the guided intro. */
   readonly freePlayOnly?: true;

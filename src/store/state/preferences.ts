@@ -18,7 +18,7 @@ export interface Preferences {
 
 export interface PreferenceActions {
   readonly setLanguage: (language: Language) => void;
-  /** Call when the displayed text changes, to restart the reading time that the guided intro allows. */
+  /** Restarts the guided intro's reading timer. Call it when the displayed text changes. */
   readonly reread: () => void;
   readonly setTheme: (theme: Theme) => void;
   readonly setSound: (on: boolean) => void;

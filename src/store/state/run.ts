@@ -43,9 +43,9 @@ export interface RunActions {
   readonly repairAll: () => void;
   /** Applies any intervention at the playhead. One that would have no effect is rejected with a notice. */
   readonly intervene: (intervention: UntimedIntervention) => void;
-  /** Makes `client` write `amount` to the displayed key: a payment, likes or an announcement, by data type. */
+  /** Makes `client` write to the displayed key. Depending on the data type, it pays, adds or sets `amount`. */
   readonly pay: (client: string, amount: number) => void;
-  /** Writes a non-numeric change, such as adding a list item or a line of text. */
+  /** Makes `client` send a non-numeric write, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
   readonly check: (client: string) => void;
   /** Selects which service and key the UI displays. */

@@ -13,7 +13,7 @@ export type TimelineRequest =
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
   /** Switches to a saved branch of the run. The playhead stays where it is if the branch was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
-  /** Names a branch (null for the current one). An empty `name` restores the generated one. */
+  /** Renames a branch, or the current branch if `branch` is null. An empty `name` restores the default name. */
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
   | { readonly kind: 'compare'; readonly branch: number | null }
   /** Moves one intervention later by `by`, or earlier if negative. */
@@ -30,7 +30,7 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The operations or accounts that each subscribed metric counts, keyed by the JSON text of `{ casesOf: metric }`. */
+  /** The operations or accounts behind each subscribed metric. The key is `{ casesOf: metric }` as JSON. */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 

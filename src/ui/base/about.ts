@@ -17,8 +17,8 @@ const bare = (words: Messages): Messages => ({
 });
 
 /**
- * Replaces a kind of value that implies a unit, such as minutes, with a plain number, because that unit may not suit a
- * custom case study. Rupees are left as they are.
+ * Maps a value kind with a unit (such as minutes) to a unitless kind, as the unit may not suit a custom case study.
+ * Rupees are kept.
  */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
@@ -51,7 +51,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
-    // If the case study's values are timestamps, show them as times of day. One below 1000 is an ordinary number.
+    // If the case study's values are timestamps, show them as times of day. Values below 1000 stay plain numbers.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../../i18n/datatypes/page/index.ts')

@@ -1,18 +1,24 @@
-/** Makes the browser's Back close overlays, newest first, and Forward reopen a panel. Each has one history entry. */
+/**
+ * Lets the browser's Back button close overlays, newest first, and Forward reopen a panel. Each overlay has its own
+ * history entry.
+ */
 type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** How many of the open overlays stay open when the user navigates: the side-by-side view and presenter view. */
+  /** The number of open overlays that survive navigation. Only the side-by-side view and presenter view do. */
   readonly lasting?: number;
-  /** How many overlays (such as the side-by-side view) stayed open from the previous page, without a history entry. */
+  /**
+   * The number of overlays (such as the side-by-side view) carried over from the previous page. They have no history
+   * entries of their own.
+   */
   readonly inherited?: number;
   readonly panel?: string;
 }
 
 interface Open {
-  /** Closes the overlay. If the overlay is a stack of panels, it closes all but the bottom `left` of them. */
+  /** Closes the overlay. For a stack of panels, `left` is the number of panels that stay open. */
   readonly close: (left: number) => void;
   /** The panels stacked in this overlay. Each takes one browser history entry. */
   readonly panels: readonly (string | undefined)[];
@@ -29,12 +35,9 @@ const counted = (): number => above() + (entry().inherited ?? 0);
 
 const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
-/** Reopens a panel on Forward. Set once the first panel has been opened. */
+/** Reopens a panel when the user presses the browser's Forward button. Undefined until a panel has been opened. */
 let reopen: Open['reopen'];
-/**
- * While a `history.go` call made by the app itself is pending, the browser history entry that it is leaving. Otherwise
- * null.
- */
+/** The browser history entry that the app is leaving through `history.go`; null if no such call is pending. */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
 let visit: number | undefined;
@@ -60,11 +63,11 @@ function settle(): void {
 }
 
 function onPopState(): void {
-  // Our own `history.go` away from this entry has not completed yet, so ignore this event.
+  // Ignore the event while the app's own `history.go` call is still pending.
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // History entries with the same `visit` id share a page. Back closes an overlay only if it stays on that page.
+  // Back closes an overlay only if the user stays on the same page. A page's history entries share a `visit` id.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();
@@ -73,7 +76,7 @@ function onPopState(): void {
     reopen(panel);
     return;
   }
-  // Back or Forward led to another page, whose URL decides what is shown, so close nothing here.
+  // Back or Forward led to another page. Close no overlay, because that page's URL decides what is shown.
   if (!isSameVisit && !isOurs) {
     open.delete('panel');
     gone = 0;

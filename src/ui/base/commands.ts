@@ -37,8 +37,8 @@ const ZOOM = 1.5;
 const PAN = 0.2;
 
 /**
- * Builds a key handler that zooms or pans the map. `isPages` marks keys that the page also uses (arrows and Home).
- * Those are ignored while a form field has focus or the map is not zoomed in.
+ * Builds a key handler that zooms or pans the map. Set `isPages` for a key that the page also uses (arrows, Home): the
+ * map then takes it only when zoomed in and no form field has focus.
  */
 const changesView =
   (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
@@ -83,7 +83,7 @@ function nextMode({ app: { store, actions } }: KeyContext): void {
   else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
 }
 
-/** In display order. Commands without `keys` are handled elsewhere. */
+/** The keyboard shortcuts, in display order. An entry without `keys` is only displayed; its key is handled elsewhere. */
 export const KEY_COMMANDS: readonly KeyCommand[] = [
   { says: 'enter', shown: 'enter' },
   {

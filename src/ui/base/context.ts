@@ -28,14 +28,14 @@ export interface ShellContext {
       }
     | undefined;
   readonly words: Messages;
-  /** The kind of value, such as minutes, that the UI text (`words`) is adapted to. Unset for money. */
+  /** The kind of value that the UI text (`words`) talks about, such as minutes. Unset for money. */
   readonly kept?: ValueKind;
   /** True while the wording for the displayed kind of value (such as seats) is loading. Show no text until then. */
   readonly wordless?: boolean;
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;
-  /** True when prerendering the static HTML, whose controls must record clicks without JavaScript. */
+  /** True when prerendering the static HTML. Its controls must remember clicks made before the script loads. */
   readonly still?: boolean;
 }
 

@@ -67,7 +67,7 @@ export interface RunName {
   readonly detail: string | undefined;
 }
 
-/** Names a run by its mode or strategy, or by its slider values if only those distinguish it from the other runs. */
+/** Names a run by its mode or strategy. If all compared runs share that, uses the slider values that differ. */
 export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);

@@ -9,7 +9,7 @@ export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/** A lazy chunk's cache key. Its text depends on the language and on the kind of value stored, such as rupees. */
+/** A chunk's text depends on the language and the kind of value (such as rupees), so the cache key includes both. */
 const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
 
 function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {

@@ -6,8 +6,8 @@ import type { ShellContext } from './context.ts';
 
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;
-  // Start loading the code for display names once a scenario other than the intro's is open. It then arrives
-  // with the case study, so raw ids are never shown.
+  // Load the display-name code as soon as a scenario other than the guided intro's opens, so that a case study never
+  // shows raw ids.
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {

@@ -58,7 +58,10 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/** The index in `all` of the transfer to select: the user's choice if still listed, else the second (or only) one. */
+/**
+ * The index of the selected transfer: the user's choice if valid. Defaults to the second transfer, or the first if
+ * there is only one.
+ */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -89,8 +92,7 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Cap the first client's amount at the balance (`held`) and the second's at half of it. The two amounts then differ,
-  // and together they exceed the balance.
+  // Let two clients overdraw together: offer the first up to the whole balance, and the second up to half.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 

@@ -6,7 +6,7 @@ export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) 
   const { rules } = useMessages();
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
-  // The switch hides while it is on but no other mode is simulated. Track focus, so that it never hides when focused.
+  // Hide the switch if it is on but no other mode is being simulated, unless it has focus.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
   return (

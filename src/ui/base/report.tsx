@@ -7,8 +7,8 @@ import '../../report/report.css';
 import './report-print.css';
 
 /**
- * Renders a node of a report as React elements. Its `h2` elements use the tag `heading` instead. If `linked` is given,
- * it renders the nodes that count operations, so that they can be links.
+ * Renders a report node as React elements. `heading` replaces the tag `h2`. If given, `linked` renders each count of
+ * operations, for example as a link.
  */
 export function rendered(
   node: ReportNode,

@@ -18,11 +18,11 @@ export interface Screen {
   readonly views?: readonly View[] | undefined;
   /** Prices edited by the user, keyed by case study name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  /** For each client id, which of that client's predefined money transfers its pay button makes, as an index. */
+  /** Client id -> index of the predefined money transfer that the client's pay button makes. */
   readonly transfers?: Readonly<Record<string, number>>;
   readonly section: 'none' | 'promises';
   readonly view: MapViewTransform;
-  /** The ids of the two clients whose controls are shown, if the scenario has more. '' selects the default client. */
+  /** The ids of the two clients whose cards are shown. An empty string selects the default client. */
   readonly cards: readonly [first: string, second: string];
   /** The client whose payment is shown step by step, until an operation newer than `since` (an operation id) starts. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
@@ -49,13 +49,16 @@ export interface Screen {
   } | null;
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
-  /** True unless a lesson has an open or upcoming prediction question whose answer the map could give away. */
+  /**
+   * In a lesson, false while a prediction question in this step or the next is unanswered. The map must not give the
+   * answer away until then.
+   */
   readonly betSettled: boolean;
   /** Duration in microseconds of the storm (a draggable area of message loss) being placed on the map, or null. */
   readonly storm: number | null;
   readonly subject: string | null;
   readonly term: Term | null;
-  /** Name of the metric whose underlying operations the user last opened. */
+  /** Name of the metric whose operations the `cases` panel lists. Null selects the panel's default view. */
   readonly cases: string | null;
   /** Single-key shortcuts that the case study on screen overrides. */
   readonly keys: Readonly<Record<string, () => void>>;

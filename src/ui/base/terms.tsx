@@ -12,7 +12,9 @@ const PROSE = /^(p|li|dt|dd|td)$/;
 /** HTML tags whose text is never searched for glossary terms: controls, code and user-written text. */
 const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
 
-/** Links the glossary terms in a string, or in markup's prose elements. Skips user-written text (`isOurs` is false). */
+/**
+ * Turns glossary terms in a string or in JSX prose into links. Pass `isOurs = false` to leave user-written text alone.
+ */
 export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
   return isOurs ? linked(createElement(Fragment, null, node), typeof node === 'string') : node;
 }
@@ -109,8 +111,8 @@ function relink(): void {
 }
 
 /**
- * True if this occurrence of a glossary term is visible. An element that is not a link is a heading in the glossary,
- * and always counts as visible. Safari before 17.4 lacks `checkVisibility`.
+ * True if this glossary term is visible. Headings in the glossary (the only terms that are not links) always count as
+ * visible. Safari before 17.4 lacks `checkVisibility`.
  */
 const isShown = (one: HTMLElement): boolean =>
   one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

@@ -3,7 +3,10 @@ import { useStore } from 'zustand';
 import { createSampling } from '../../store/jobs/sampling.ts';
 import type { Sample, Sampling } from '../../store/jobs/sampling.ts';
 
-/** Caches the last batch of measured runs per name, so that a reopened panel shows its numbers immediately. */
+/**
+ * The latest batch of measured runs for each `name` passed to `useSampling`. Lets a reopened panel show its numbers
+ * immediately.
+ */
 const latest = new Map<string, { readonly key: string; readonly sampling: Sampling }>();
 
 function samplingOf(name: string, samples: readonly Sample[]): Sampling {

@@ -7,7 +7,10 @@ import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
-/** True if this scenario may have a case study. A custom one with `keys` counts, as it can reuse a built-in study. */
+/**
+ * True if the scenario may belong to a case study. A custom scenario that defines `keys` qualifies, because it can
+ * reuse a built-in case study.
+ */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'
     ? scenario !== OPENING_SCENARIO
@@ -36,7 +39,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   }, [app, scenario, language]);
   const current = loaded && isSameRunPart(loaded.of, now) ? loaded : undefined;
   const found = current?.system;
-  // Show the notice about a case study's unusable parts once per scenario, after any other notice closes.
+  // If parts of the case study are unusable, tell the user once per scenario, after any other notice has closed.
   const reported = useRef<Run['scenario']>(undefined);
   const isWaiting = useStore(app.store, ({ notice }) => !!current?.notice && notice !== null);
   useEffect(() => {

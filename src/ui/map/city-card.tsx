@@ -103,7 +103,7 @@ export function CityCard({
     const outside = (event: PointerEvent): void => {
       if (!(event.target instanceof Node && all.current?.contains(event.target))) onDone();
     };
-    // After a touch the focus may be on the value label; Escape must close the popup from there too.
+    // Escape must close the popup even when the focus is outside it, as can happen after a touch.
     const escape = (event: KeyboardEvent): void => {
       if (event.key === 'Escape' && !all.current?.contains(document.activeElement)) onDone();
     };

@@ -1,4 +1,7 @@
-/** Merges the map labels of a city's replicas into one, with a status light per replica and the value if all agree. */
+/**
+ * Merges the map labels of a city's replicas into one. It shows a status light per replica, and the value if the
+ * replicas agree.
+ */
 import type { SignModel } from '../../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
@@ -29,8 +32,8 @@ export function citySigns(
 }
 
 /**
- * The value to show on a label shared by several replicas: their common value, or the word "differ" if they disagree.
- * In that case `room` is their longest value, which sets the label's width.
+ * The value for a label shared by several replicas. If they disagree, the label reads "differ" and is sized to fit
+ * their longest value (`room`).
  */
 function valueOf(
   { map }: Messages,
@@ -51,8 +54,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // These replicas share one map label. Take its value from those that store data rather than coordinate payments
-  // (`isFlow`), and prefer those of the service being displayed.
+  // The replicas share one map label. For its value, prefer replicas that store data over payment coordinators
+  // (`isFlow`), then prefer replicas of the displayed service.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

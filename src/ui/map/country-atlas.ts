@@ -9,7 +9,7 @@ import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
 import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
-/** Hosts are drawn `REACH` drawing units from their city's point, with neighbours at most `WIDEST_STEP` degrees apart. */
+/** Hosts are drawn on a circle of radius `REACH` around their city, at most `WIDEST_STEP` degrees apart. */
 const REACH = 2.1;
 const WIDEST_STEP = 52;
 const RADIANS = Math.PI / 180;
@@ -21,8 +21,8 @@ const LEAST_SPAN = 8;
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. Normally a host's city is its site. If the site's `region` is the id of a site without hosts (a
- * city's network hub), that region is the city instead.
+ * Groups hosts by city. A host's city is its site's `region` if that names a network hub (a site without hosts), and
+ * otherwise the site itself.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
@@ -53,14 +53,14 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
   /**
-   * The map node at which a site's links end. This is the site's first host, unless the site has no hosts, or has
-   * several hosts and a node of its own; then it is the site itself.
+   * The map node where a site's links end: normally its first host. It is the site itself if the site has no hosts, or
+   * if several hosts share the site's own node.
    */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
     return first && (others.length === 0 || !nodes[site]) ? first.id : site;
   };
-  /** True if the site has exactly one host, whose label then takes the usual map position of the city's clients. */
+  /** True if the site has exactly one host. */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
   const placements = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({
@@ -93,7 +93,10 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
   return hasDrawnBanks(scenario) ? withBanks(atlas, scenario) : atlas;
 }
 
-/** Positions each value label as predefined, or else on the side away from the middle of the country. */
+/**
+ * Positions each place's label. A label with no predefined position goes on the side facing away from the country's
+ * centre.
+ */
 function signsOf(
   places: readonly string[],
   nodes: Readonly<Record<string, LonLat>>,

@@ -12,7 +12,7 @@ const KM_PER_DEGREE = 111.2;
 
 export interface DrawnHostPositions {
   readonly hosts: Places;
-  /** Real distance in km from the city centre, for each host drawn nearer than it is. */
+  /** The real distance in km from the city centre to each distant host, which the map draws closer than it is. */
   readonly far: Readonly<Record<string, number>>;
 }
 

@@ -15,7 +15,9 @@ export function LagRing({ at, unit, lag }: { at: Point; unit: number; lag: numbe
   );
 }
 
-/** A replication lag bar along a follower's map label. It stops short of the corner that marks stale values. */
+/**
+ * A bar along a follower's map label that shows its replication lag. It leaves room for the stale marker in the corner.
+ */
 export function LagBar({
   box,
   unit,

@@ -23,7 +23,7 @@ interface MapPopupsProps {
 /** The popup that lists a city's replicas. It is lazy-loaded, because only some maps group replicas under one label. */
 const cards = lazyModule(() => import('./city-card.tsx'));
 
-/** Loads the popups that list a city's replicas. A failed load is retried whenever a value label is selected. */
+/** Lazy-loads the popup that lists a city's replicas. If loading fails, selecting a map label retries it. */
 function useCards(wanted: boolean, picked: string | null) {
   const [file, setFile] = useState(cards.now);
   useEffect(() => {

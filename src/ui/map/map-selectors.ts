@@ -146,7 +146,7 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
     return curve ? [pointOnCable(curve, where)] : [];
   });
 
-/** The hosts that `focused` cannot send to, because of cut links or because `deafTo` says they cannot hear it. */
+/** The hosts that `focused` cannot send to: those across a partition, plus those listed by `deafTo`. */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,

@@ -39,7 +39,7 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
               {character}
             </text>
           );
-        // Find the previous digit at this position, to animate the flip from it. After a word, flip from blank.
+        // The flip animation starts from the digit previously at this position, or from blank if there was none.
         const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
         const flips = flipping && was !== character;
         const cellBox = {
@@ -357,7 +357,10 @@ export function MapSigns({
   });
 }
 
-/** Draws leader badges outside the replica buttons, so as not to shift a button's centre, where assistive tools click. */
+/**
+ * Draws the leader badges. They are kept outside the replica buttons, because assistive tools click a button's centre
+ * and a badge would shift it.
+ */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);

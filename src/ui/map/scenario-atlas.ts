@@ -1,4 +1,4 @@
-/** Builds the map layout of a single-city scenario on Mumbai's coastline. Default sites keep their predefined layout. */
+/** Lays out a single-city scenario on the map of Mumbai. The built-in sites keep their predefined layout. */
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { LonLat, MapAtlas, SignSpot } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';

@@ -11,7 +11,10 @@ import type { PointerHandlers, Stroke } from './use-stroke.ts';
 import type { PinDragHandlers } from './use-pin-drag.ts';
 import { useViewMoves } from './use-view-moves.ts';
 
-/** The pan that reveals a keyboard-focused label or cable. Null if it is visible or was focused by pointer. */
+/**
+ * How far to pan to reveal a label or cable with keyboard focus. Null if it is already visible or was focused with a
+ * pointer.
+ */
 const panToReveal = (layout: MapLayout, target: Element): Point | null => {
   const part = target.closest<HTMLElement | SVGElement>('[data-host], [data-fibre]');
   if (!part?.matches(':focus-visible')) return null;

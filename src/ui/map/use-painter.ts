@@ -18,7 +18,7 @@ import { readPalette } from './palette.ts';
 import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
-/** One frame to paint. `epoch` changes after a seek or restart, which clears the crosses that mark lost messages. */
+/** One frame to paint. A new `epoch` (after a seek or restart) clears the crosses that mark lost messages. */
 interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;
@@ -49,13 +49,16 @@ interface PainterInput {
   readonly cuts: readonly Point[];
   readonly still: boolean;
   readonly theme: string | undefined;
-  /** Called whenever the set of cut links that show a cross for a just-lost message changes. Receives their ids. */
+  /** Reports the ids of the links that recently lost a message. Called whenever that set changes. */
   readonly onDeaths: (fibres: ReadonlySet<string>) => void;
 }
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/** How long a cut link's gap stays widened for a lost message's cross, so that frequent losses do not flicker. */
+/**
+ * The gap in a cut link widens to fit the cross that marks a lost message. It stays wide for this long, to avoid
+ * flicker.
+ */
 const GAP_STAYS_MS = 2000;
 
 const cleared = (

@@ -83,7 +83,10 @@ function usePreloadSystemPage(panel: PanelId | null): void {
   }, [panel, words, language]);
 }
 
-/** The panel to show. `why`, which explains a violation, needs a register or CRDT; other data types get `cases`. */
+/**
+ * The panel to show. The `why` panel can explain violations only for registers and CRDTs, so other data types fall back
+ * to the `cases` panel.
+ */
 function shownPanel({ panel, scenario }: State): PanelId | null {
   if (panel !== 'why') return panel;
   const { merges, isRegister } = focusOf(scenario);
@@ -94,7 +97,7 @@ export function PanelHost() {
   const panel = useApp(shownPanel);
   usePreloadSystemPage(panel);
   const stack = usePanelStack(panel);
-  // Restore the focus only once both the panel and any violation highlight that it opened (`moment`) are gone.
+  // Restore the focus once the panel is closed and the map is no longer showing a past violation (`moment`).
   useFocusBack(useApp((state) => state.panel === null && state.moment === null));
   if (panel === null) return null;
   return (

@@ -133,7 +133,10 @@ function cutText(
   return text.unsent({ ...who, place, fibres, holder: placeName(words, holder) });
 }
 
-/** Returns the cut links behind a violation: the one that dropped the message, else those separating the two replicas. */
+/**
+ * The cut links that caused a violation: the link that dropped the message or, if none did, the links that kept the
+ * write from the replica that missed it.
+ */
 export function causeLinks(
   evidence: EvidenceContext,
   violation: FoundViolation,

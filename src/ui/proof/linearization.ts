@@ -7,7 +7,7 @@ import { operationsWithReplies } from '../text/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];
-  /** The chain's sort key: the earliest completion of its operations, or their latest invocation if that is earlier. */
+  /** Sort key: min(earliest completion, latest invocation) over the chain's operations. */
   readonly at: number;
 }
 
@@ -20,7 +20,10 @@ const changes = ({ op, outcome }: OperationRecord): boolean =>
 const sawOf = (one: OperationRecord): number | null =>
   one.seen?.id ?? (changes(one) ? null : INITIAL);
 
-/** A valid sequential order of a wallet's answered or observed operations. Needs linearizable input in call order. */
+/**
+ * Returns a linearization of a wallet's operations, omitting unanswered ones whose effect nobody saw. `operations` must
+ * be linearizable and sorted by invocation time.
+ */
 export function linearizationOf(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] {

@@ -129,7 +129,10 @@ interface Seen {
   readonly died: boolean;
 }
 
-/** The missed message's position on its link. Null if none was sent or no frame has arrived yet. */
+/**
+ * The map position of the message whose loss or delay caused the violation. Null if there is no such message or its
+ * frame has not loaded.
+ */
 function messageAt(
   { scenario }: EvidenceContext,
   { moment }: ShownMoment,

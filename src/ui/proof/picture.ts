@@ -3,8 +3,8 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
   /**
-   * The operation's role in the proof of a violation. `misled` is the operation that got the wrong reply. It would have
-   * to come both before and after the `clash` operation, which is impossible.
+   * The operation's role in a violation's proof. The `misled` operation got the wrong reply: to explain that reply, it
+   * would have to come both before and after the `clash` operation.
    */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }

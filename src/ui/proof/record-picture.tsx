@@ -9,7 +9,7 @@ import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
 import type { ProofDiagramModel } from './picture.ts';
 import { ProofPicture } from './proof-picture.tsx';
 
-/** `firstBad` is the first event that makes the history invalid, or null if unknown. */
+/** Draws a violation in a recorded history. `firstBad` is the index of the first invalid event, or null if unknown. */
 export function RecordPicture(props: {
   readonly records: RecordMessages;
   readonly explanation: ExplanationLike;

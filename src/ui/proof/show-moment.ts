@@ -1,4 +1,7 @@
-/** Closes the panel and shows the moment that caused a violation. Playback later resumes from where it was before. */
+/**
+ * Closes the panel and jumps to the moment that caused a violation. Playback later resumes from the position before the
+ * jump.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
 import type { App } from '../../store/state/app.ts';

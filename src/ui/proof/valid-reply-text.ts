@@ -19,8 +19,8 @@ export function validReplyText(
 }
 
 /**
- * Returns the last update that completed before the violating operation began, if its value would certainly have been a
- * valid reply. Otherwise returns null.
+ * Finds an update whose value the violating operation could validly have returned: the last one to complete before that
+ * operation began. Returns null if this is not certain.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],
@@ -33,8 +33,8 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // Give up if an operation that completed before the violating one is not a read-modify-write (`update`). A blind
-  // write could be ordered anywhere, so no reply would be certainly valid.
+  // Give up if a blind write completed before the violating operation began. Its place in the order is unknown, so no
+  // reply is certain to be valid.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {

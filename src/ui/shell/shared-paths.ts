@@ -1,11 +1,11 @@
-/** Minimum length, in characters, of an SVG path to reuse with <use>. A shorter one is smaller than the reference. */
+/** Shrinks markup by defining each repeated SVG path once and referring to it with <use>. */
 
-/** Minimum length, in characters, of an SVG path to reuse with <use>. A shorter one is smaller than the reference. */
+/** Only SVG paths of at least this many characters are shared. For shorter ones, a <use> element would save nothing. */
 const WORTH_SHARING = 60;
 const MAP = /<svg class="map-layer"[^>]*>/;
 const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
-/** Moves repeated paths in `markup` into its map's <defs>. `part` keeps ids unique across calls. */
+/** The shared paths go in the map's `<svg>`, so nothing can be shared without a map. */
 export function sharePaths(markup: string, part: number): string {
   // The shared path definitions are stored in the map's `<svg>`, so markup without a map is returned unchanged.
   if (!MAP.test(markup)) return markup;

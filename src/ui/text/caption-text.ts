@@ -248,7 +248,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
   const serial = serialLevelIn(mainService(state.scenario), currentMode(state));
-  // This function explains violations caused by replication lag, and lag cannot cause one at level SERIAL.
+  // At level SERIAL, replication lag cannot cause a violation, so there is nothing to explain.
   if (serial === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';
@@ -260,7 +260,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   return raced ? free.race : free.lag;
 }
 
-/** A sentence naming the sites without a replica whose clients are cut off from their host; null if there are none. */
+/** A sentence naming the client-only sites that are cut off from their clients' host. Null if there are none. */
 export function strandedText(
   words: Messages,
   { scenario, slice }: Pick<CaptionState, 'scenario' | 'slice'>,
@@ -329,8 +329,8 @@ export function modeWithLevelsText(
 }
 
 /**
- * Returns a name for the part of the network that is cut off. It is the name of the matching predefined partition or,
- * failing that, the names of all sides except the majority or largest one.
+ * Names the part of the network that is cut off. Uses the name of a matching predefined partition if there is one.
+ * Otherwise names every side except the majority (or largest) side.
  */
 export function cutOffName(words: Messages, state: CaptionState): string {
   const { slice, scenario } = state;

@@ -28,8 +28,8 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
 }
 
 /**
- * Builds the rows of the table of answered requests. During a partition there is one row per side, provided that no
- * partition in the scenario can split a city. Otherwise there is one row per city.
+ * Builds the table of answered requests, with one row per city. During a partition it has one row per side instead,
+ * unless the scenario can split a city.
  */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;

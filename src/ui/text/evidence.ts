@@ -24,8 +24,8 @@ export function rivalsAmong(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
   /**
-   * The payments blamed for a violation, grouped by the id of the version that they read. One id can have several
-   * payments, because every wallet's initial version has the same id.
+   * The payments blamed for a violation, by the id of the version that they read. A group can span wallets, since all
+   * wallets have the same initial version id.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {

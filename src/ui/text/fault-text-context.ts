@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names a client's location, normally after `host`. If `host` is the client's default host but is at a different site,
- * names the client's home instead and sets `home` to true.
+ * Names the location of a client that uses `host`. This is the host's name, unless the client uses its default host
+ * from another site. Then it is the client's home, and `home` is true.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

@@ -11,7 +11,10 @@ export type Grade = 'good' | 'partial' | 'bad' | 'none';
 export const COUNTS_BELOW = 20;
 /** The lowest availability rated good: the smallest value that rounds to 95%. */
 const GOOD_FROM = 0.945;
-/** Availability below this is rated bad. It is low so that a side which serves only reads is rated merely degraded. */
+/**
+ * Availability below this is rated `bad`. The threshold is low so that a partition side that still serves reads is
+ * rated `partial`.
+ */
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, adding a decimal rather than rounding to 0 or 100. */
@@ -54,7 +57,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** The title of the lagging-replicas chart. For a service with several kinds of data, it adds that all are covered. */
+/** The title of the chart of lagging replicas. It adds "any data" if the service has several kinds of data. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

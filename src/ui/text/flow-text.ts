@@ -109,7 +109,7 @@ const REASONS = [
   'partition-limit',
 ] as const;
 
-/** Text giving a pending payment's next status poll, and the number of earlier payments still pending. */
+/** Says when a pending payment's status will next be polled, and how many earlier payments are still pending. */
 export function checksText(
   { says }: FlowWords,
   { nextCheckAt, earlier }: Trail,
@@ -130,8 +130,8 @@ export function callName(
 }
 
 /**
- * The effect to display for a call between services. An undo counts as `done` if its step was undone or refused. A
- * commit (`settle`) counts as `none` while the money is still on hold.
+ * The effect to display for a call between services. `effect` describes the original step, so it is translated for
+ * calls that undo or commit (`settle`) that step.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -154,7 +154,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // The icon for an overdue call: a check mark if retries have stopped and it took effect anyway, else pending.
+  // An overdue call is shown as pending, unless it took effect and is no longer being retried.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {
@@ -177,7 +177,7 @@ export function flightLabel(
   )[flight.to];
   const call = trail?.calls.findLast((one) => one.service === service);
   if (call) return callName(speech, call);
-  // This is a call between services. Show a placeholder until the run summary that gives its name arrives.
+  // This is a call between services whose name the worker has not sent yet, so show a placeholder.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
   return trail && trail.operation.outcome !== null ? speech.says.map.status : undefined;
 }
@@ -209,7 +209,7 @@ function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): strin
   return sentence(speech, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…');
 }
 
-/** The caption naming a service that the displayed multi-step transaction needs to call but cannot reach. */
+/** The caption that explains which service the displayed multi-step transaction cannot reach. */
 function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): string | null {
   const { service, settings } = focusOf(scenario);
   const { caption } = says;

@@ -20,7 +20,8 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // Some of this line's replicas were filtered out. `count` cannot be split by replica, so assume one event each.
+    // Keep only the displayed service's replicas in this log line. There is no count per replica, so assume one event
+    // each.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

@@ -11,7 +11,7 @@ export function noticeText(words: Messages, notice: Notice): string {
   const number = (name: string): number => Number(parameters[name] ?? 0);
   const rerouted = { via: placeName(words, text('via')), extra: number('extra') };
   switch (key) {
-    // Generic fallbacks for the notices about interventions, in case their own messages could not be lazy-loaded.
+    // Generic text for notices about interventions, used if their specific text failed to load.
     case 'handDone':
       return notices.notFetched;
     case 'handNothing':

@@ -92,8 +92,8 @@ export class SentenceParts {
   }
 
   /**
-   * Returns the name of operation `id` for a line of the event log. If the line merges several events and the operation
-   * is background traffic, returns a generic name for that traffic instead.
+   * Names operation `id` in a line of the event log. Background operations get a generic name if the line merges
+   * several events.
    */
   what(id: OperationId, none: string = this.context.inside.feed.whose.unnamed): string {
     const record = this.record(id);

@@ -33,7 +33,7 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A `service:key` key with a list value only records payments forwarded to another service, and has no balance.
+  // A key named `service:key` has no balance if it holds a list, which only records forwarded payments.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
@@ -70,7 +70,10 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
 });
 
-/** The result text of an operation sent to `host`. `shown` is the client's last seen value, if not a plain number. */
+/**
+ * Describes an operation's result for the client's card. `shown` is the value that the client last saw, given only if
+ * that value is not a plain number.
+ */
 export function ticketText(
   words: Messages,
   operation: OperationRecord,

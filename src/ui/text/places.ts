@@ -1,4 +1,7 @@
-/** Looks up replicas' hosts and display names: the site's name, or the host's if the site has several. */
+/**
+ * Looks up replicas' hosts and display names. A replica is named after its site, or after its host if the site has
+ * several hosts.
+ */
 import type { Scenario } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName } from '../../i18n/names.ts';
@@ -6,7 +9,10 @@ import { placeName } from '../../i18n/names.ts';
 export interface Places {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostAt: (slot: number) => string | null;
-  /** Returns the host id of replica `id` in the same service as the replica with scenario-wide index `slot`. */
+  /**
+   * Returns the host id of replica `id` within a service. `slot` is the scenario-wide index of any replica of that
+   * service.
+   */
   readonly hostOf: (slot: number, id: number) => string | null;
   readonly nameOf: (host: string | null) => string;
 }

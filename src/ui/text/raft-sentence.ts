@@ -35,7 +35,7 @@ export function raftSentence(
         other: parts.replica(happening.to),
       });
     case 'appended': {
-      // An entry that no client wrote holds data from a mode switch if its id is negative, or else a leader's no-op.
+      // Fallback name for an entry that no client wrote: mode-switch data (negative id) or a leader's no-op.
       const what = parts.what(happening.id, happening.id < 0 ? whose.brought : whose.noOp);
       return text.appended({ place, what, index: happening.index });
     }

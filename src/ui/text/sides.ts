@@ -3,7 +3,10 @@ import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../../i18n/names.ts';
 
-/** Returns a function from a site to its city, or to the site itself if it has no hosts or there is only one city. */
+/**
+ * Returns a function that maps a site to its city. A site maps to itself if it has no hosts, or if the scenario has
+ * only one city.
+ */
 export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
   const machines = new Set(hosts.map(({ site }) => site));
   const cities = new Map(sites.map(({ id, region }) => [id, region]));

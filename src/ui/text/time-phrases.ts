@@ -77,7 +77,7 @@ export function branchDisplayName(
   const { run } = branch;
   const { system } = runDifference(onScreen, run);
   const difference = interventionDifference(context, onScreen, branch);
-  // Appends to a branch's name how its interventions differ from the current run's, to tell similar branches apart.
+  // To tell similar branches apart, append how this branch's interventions differ from the current run's.
   const also = (name: string): string => (difference === null ? name : `${name} · ${difference}`);
   switch (system) {
     case 'scenario':
@@ -136,7 +136,7 @@ function interventionDifference(
       (intervention.kind === 'invoke') === asked;
     const more = there.filter(counts);
     if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
-    // The interventions that the other branch lacks. Ignore those after its end (`until`), which it never reached.
+    // Find the current run's interventions that the branch lacks, up to the time that the branch reached (`until`).
     const less = here.filter((intervention) => intervention.at <= until && counts(intervention));
     if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
     const [far] = moved

@@ -1,4 +1,7 @@
-/** A hook that gives the map's labels the replicas' states from animation frames, rendered along with store updates. */
+/**
+ * A hook that returns the latest replica states for the map's labels. It re-renders on store updates, not on every
+ * frame.
+ */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { App, ReplicaFrame } from '../../store/state/app.ts';

@@ -3,13 +3,13 @@
  * for that lock. Without Web Locks, only a timeout detects it.
  */
 
-/** A worker posts this once it holds the Web Lock whose release signals its death. Other listeners never see it. */
+/** The message that a worker posts once it holds its Web Lock. It is hidden from other message listeners. */
 const HELD = 'held';
 
 /** Returns a random lock name, because lock names are shared by all tabs. */
 export const lifelineName = (): string => `cap-local ${Math.random()}`;
 
-/** Acquires the worker's lock for its whole life. Call in the worker at startup. */
+/** Holds a Web Lock until the worker dies, so that the page can detect its death. Call in the worker at startup. */
 export function holdLifeline(
   worker: Pick<Worker, 'postMessage'> & { readonly name: string },
 ): void {
@@ -30,7 +30,7 @@ export function closeWorker(worker: Worker): void {
 
 /** Called in the page: dispatches an `error` event on the worker when it dies. */
 export function watchLifeline(worker: Worker, name: string): void {
-  // A worker closed on purpose also releases its lock, so suppress its events.
+  // Closing a worker on purpose releases its Web Lock, which would look like a crash. Suppress its events.
   const suppressIfClosed = (event: Event): void => {
     if (closed.has(worker)) event.stopImmediatePropagation();
   };

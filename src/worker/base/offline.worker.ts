@@ -51,7 +51,7 @@ self.addEventListener('fetch', (event) => {
   const { request } = event;
   const url = new URL(request.url);
   const ownFile = request.method === 'GET' && request.url.startsWith(self.registration.scope);
-  // Leave navigations to other pages under the scope to the server.
+  // Let the server handle a navigation to any page other than the app itself.
   if (ownFile && (request.mode !== 'navigate' || isPage(url))) event.respondWith(answer(request));
 });
 

@@ -31,8 +31,8 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // A batch blocks the event loop, so start it only once this worker holds the Web Lock by which the page detects its
-  // death (lifeline.ts). A dummy lock request, queued behind that one, does the waiting.
+  // The page detects a dead worker through a Web Lock (lifeline.ts). A batch blocks the event loop, so first wait for
+  // that lock to be granted, by queuing a dummy lock request after it.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

@@ -14,7 +14,7 @@ import { Worker } from '../base/trusted.ts';
 import { connect } from '../base/connect.ts';
 import type { OpenConnection } from '../base/connect.ts';
 
-/** Starts a batch worker on one request. Returns a function that closes it without calling `died`. */
+/** Starts a batch worker for one request. Returns a function that stops the worker without calling `died`. */
 export type OpenTrial = (
   question: ToTrial,
   hear: (message: FromTrial) => void,

@@ -3,7 +3,7 @@ import type { CustomQuorumSystem, ExperimentSample } from '../../engine/index.ts
 import type { FromTrial, MeasureQuestion } from './messages.ts';
 
 const REPORT_EVERY_MS = 250;
-/** Progress reports are costly to compute. After each one, wait at least this many times as long as it took. */
+/** Progress reports are costly, so the pause after a report is at least this multiple of the time taken to compute it. */
 const BACKOFF_FACTOR = 10;
 
 export function measureExperiment(

@@ -1,4 +1,4 @@
-/** Simulates the displayed run for its incident report, continuing the previous simulation if possible. */
+/** Simulates the displayed run to build its incident report. Resumes the previous simulation if possible. */
 import { isSameRunPart } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { Watch, incidentOf } from '../../engine/internal.ts';

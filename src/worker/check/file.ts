@@ -41,7 +41,7 @@ class ProgressReporter {
     if (this.counts[finding]++ < MAX_REPORTED) this.histories.push(history);
   }
 
-  /** Posts if the interval has passed or the batch is full. Throttled, because each message costs the page time. */
+  /** Sends progress to the page if a report is due or the batch is full. Throttled to keep the page responsive. */
   report(explained: number): void {
     const isDue = this.ports.wallMs() - this.lastPostMs >= REPORT_EVERY_MS;
     if (isDue || this.histories.length >= BATCH_SIZE) this.flush(explained);

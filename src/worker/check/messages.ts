@@ -48,7 +48,7 @@ export interface JudgedHistory {
   readonly place: number;
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
-  /** If no data model was specified, all data models that support the history's operations. Otherwise empty. */
+  /** The data models that support this history's operations. Empty if a data model was specified. */
   readonly fits: readonly RecordedModel[];
 }
 
@@ -69,7 +69,10 @@ export type FromJudge =
        */
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
-      /** Progress from 0 to 1: how much of the file is `read`, and how much of this history has a valid order. */
+      /**
+       * Progress from 0 to 1. `read` is the share of the file read so far; `explained` is the share of the current
+       * history for which a valid order has been found.
+       */
       readonly read: number;
       readonly explained: number;
     }

@@ -39,7 +39,7 @@ export class EngineClient {
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
   private channel: WorkerChannel | null = null;
-  /** Messages to the worker that are held until the next call of `watch`. Null while messages are posted at once. */
+  /** Messages to the worker that are deferred until the next animation frame. Null when not deferring. */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
   private runs = 0;
   private question = 0;
@@ -50,7 +50,7 @@ export class EngineClient {
   private loading = false;
   private readonly watchdog = new Watchdog();
   private spare: Float64Array | null = null;
-  /** Decodes run summaries. Each may be a delta from the last, so it needs them all, even those of a replaced run. */
+  /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
   private readonly slices = new SliceReceiver();
   private feed = new FeedReceiver();
   /** Unanswered queries about the current run, resent if the worker is replaced. */
@@ -111,7 +111,8 @@ export class EngineClient {
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // Keep the old run, paused, so that returning to it is quick, unless a pending intervention would change it unseen.
+    // Keep the old run paused in the worker, so that going back is fast. Drop it if an intervention is pending, since
+    // that would change the run off screen.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
@@ -129,8 +130,8 @@ export class EngineClient {
   }
 
   /**
-   * Displays a run that was simulated in advance. If the page has already drawn it (`isShown`), messages to the worker
-   * are held back briefly, so that painting comes first.
+   * Displays a run that was simulated in advance. If the run is already on the page (`isShown`), briefly delays
+   * messages to the worker so that the browser can paint first.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
@@ -311,7 +312,8 @@ export class EngineClient {
         this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // Ignore frames during loading: just after a resume, they may answer a request made before the pause.
+        // Ignore frames while a run loads. A run that was paused and then resumed may still answer an old frame
+        // request.
         if (this.loading) return;
         if (slice) this.listener.onSlice(slice);
         this.onFrameMessage(current, message);

@@ -1,4 +1,7 @@
-/** Advances a simulation, giving it each intervention only just before it is due, so clones hold no future ones. */
+/**
+ * Advances a simulation. Each intervention is added just before it is due, so that a clone contains no future
+ * interventions.
+ */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

@@ -69,8 +69,8 @@ function historyPrefixOf(simulation: Simulation): HistoryPrefix {
 }
 
 /**
- * True if the replicas may have diverged: a partition let some side serve requests on its own, and it is still in place
- * or the replicas have not converged since it healed.
+ * True if the replicas may still differ because one side of a partition served requests on its own. The partition may
+ * be ongoing or already healed.
  */
 function isApart(simulation: Simulation): boolean {
   const { scenario, run, now, cuts } = simulation;

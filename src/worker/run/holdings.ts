@@ -1,4 +1,4 @@
-/** Computes extra values for the map: those of the unselected services, and each host's share of a summed value. */
+/** Computes extra data for the map: the other services' values, and each host's contribution to a sum. */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';

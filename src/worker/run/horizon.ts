@@ -45,7 +45,10 @@ export class Horizon {
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /** Restarts recording the moments at which playback should slow down, dropping any after the simulation's time. */
+  /**
+   * Resumes recording the moments at which playback slows down. Discards those recorded after the simulation's current
+   * time.
+   */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
     this.userMoments.dropAfter(now);
@@ -123,7 +126,7 @@ export class Horizon {
     return changed;
   }
 
-  /** Scans the history for the user's new operations. It runs only once a scheduled user request is due, to save work. */
+  /** Starts tracking the user's new operations. To save work, it is called only when a user request is due. */
   private findOperations(simulation: Simulation): void {
     const { history } = simulation;
     for (; this.seenOperations < history.length; this.seenOperations++) {

@@ -10,8 +10,8 @@ interface Keyframe {
 const MAX_KEYFRAMES = 48;
 const MIN_KEYFRAMES = 6;
 /**
- * Once the history has more operations than this, fewer keyframes (simulation snapshots) are kept, to make up for its
- * memory: one fewer for every further `OPERATIONS_PER_CLONE` operations.
+ * To save memory, one fewer keyframe (simulation snapshot) is kept for every `OPERATIONS_PER_CLONE` operations in the
+ * history beyond this count.
  */
 const LARGE_HISTORY = 90_000;
 const OPERATIONS_PER_CLONE = 5000;

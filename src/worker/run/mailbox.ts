@@ -13,7 +13,7 @@ import type { ServePorts } from './serve.ts';
 type CreateSimulation = (run: Run) => Simulation;
 
 export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
-  /** Loads the full engine's `createSimulation`. If that fails, it is called again for the next run that needs it. */
+  /** Loads the full engine. A failed load is retried when the next run needs the full engine. */
   readonly loadFullEngine: () => Promise<CreateSimulation>;
 }
 
@@ -75,7 +75,7 @@ const breaksSomething = (message: ToWorker): boolean =>
 
 function needsMore(message: ToWorker): boolean {
   if (message.type === 'load') {
-    // Undone interventions can be redone, so the full engine is needed if they or the run itself need it.
+    // Check the undone interventions too, since the user can redo them.
     return (
       message.checkpoint.undone.flat().some(interventionNeedsFullEngine) ||
       needsFullEngine(message.checkpoint.run)
@@ -84,7 +84,7 @@ function needsMore(message: ToWorker): boolean {
   return 'interventions' in message && message.interventions.some(interventionNeedsFullEngine);
 }
 
-/** True if the small Raft-only engine cannot run this. Errors are ignored, as starting the run will report them. */
+/** True if `run` needs more than the Raft-only engine. Errors are ignored here, as starting the run reports them. */
 function needsFullEngine(run: Run): boolean {
   try {
     return plainRaft(run) === null;

@@ -11,7 +11,7 @@ import type {
 import type { Focus } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** Returns how long `known`, the value a client last saw, has lacked an acknowledged write, or null if it is current. */
+/** How long the value that a client last saw (`known`) has been stale. Null if it includes every acknowledged write. */
 export function outOfDate(
   simulation: Simulation,
   focus: Pick<Focus, 'service' | 'key' | 'merges'>,
@@ -24,7 +24,9 @@ export function outOfDate(
   return since === null ? null : simulation.now - Math.min(simulation.now, Math.max(since, seenAt));
 }
 
-/** The finish time of the first acknowledged update that the CRDT value `known` has not merged; null if none. */
+/**
+ * Returns when the earliest acknowledged update missing from the CRDT value `known` finished. Null if none is missing.
+ */
 function notMergedSince(
   simulation: Simulation,
   { service, key }: Pick<Focus, 'service' | 'key'>,
@@ -41,8 +43,8 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Ignore a replica's updates if the client's value (`known`) includes the last of them. Testing the earlier ones
-    // could mislead, since they may have cancelled out, as an add and a remove do.
+    // Skip a replica if the client's value (`known`) includes that replica's last update. Earlier updates can look
+    // missing when they have merely cancelled out, like an add and a remove.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
@@ -77,7 +79,10 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
   );
 }
 
-/** The operations that a version derives from. A blind write derives from all that finished before it began. */
+/**
+ * The operations that led to a version. For a blind write, that includes every operation that finished before the write
+ * began.
+ */
 function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {
   const chain: OperationRecord[] = [];
   for (let at = version; at !== INITIAL;) {

@@ -24,7 +24,7 @@ export class PanelSampler<T> {
     this.sampledAt = -1;
   }
 
-  /** Returns a new sample. Null if the panel is closed, this time is already sampled, or the last one is too recent. */
+  /** Takes a sample, or returns null if the panel needs none or the previous sample is too recent. */
   sample(simulation: Simulation, wallMs: () => number): T | null {
     if (this.settled(simulation.now)) return null;
     const now = wallMs();

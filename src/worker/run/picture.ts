@@ -15,7 +15,7 @@ import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.t
 import { focusOf } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** How long the cross that marks a dropped message stays on the map, in simulated time so that seeks are reproducible. */
+/** How long a cross on the map marks a dropped message. Uses simulated time, so seeks are reproducible. */
 export const CROSS_STAYS: Micros = 1_500_000;
 /** How long a cross marks a dropped background message, such as a heartbeat. Short, so that crosses do not pile up. */
 const BACKGROUND_CROSS_STAYS: Micros = 300_000;
@@ -35,7 +35,7 @@ export function servesUserOperation(
   return flight.serves !== 0 && userOps.has(flight.serves);
 }
 
-/** The kinds of message that carry the reply to a client's operation, excluding replication and its acknowledgements. */
+/** The kinds of message that carry a reply towards the client, as opposed to replication traffic. */
 const OWN_KINDS: ReadonlySet<string> = new Set(['reply', 'forward-reply', 'not-leader']);
 
 function weightOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>): Weight {

@@ -149,8 +149,8 @@ export class QueryRunner {
   }
 
   /**
-   * Finds when the replicas stopped changing. Replays the run starting at the time `from`, and returns the first time
-   * at which they hold the same versions as in `scout`, a simulation that is further ahead.
+   * Finds when the replicas stopped changing, by replaying the run until they hold the same versions as in `scout`, a
+   * simulation that is further ahead. The replay starts at time `from`.
    */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);
@@ -169,8 +169,8 @@ export class QueryRunner {
   }
 
   /**
-   * Answers a request to step to an event: reports the event at time `at` with its log lines. The simulation `there`
-   * must have reached `at`.
+   * Answers a `step` query with the log lines of the event at time `at`. The simulation (`there`) must already have
+   * reached that time.
    */
   private arrive(query: Of<'step'>, at: Micros, there: Simulation): void {
     const { kind, question, by, direction } = query;
@@ -186,7 +186,7 @@ export class QueryRunner {
   private *differ({ kind, branch, run, time }: Of<'differ'>): Work {
     if (this.other?.branch !== branch) {
       const checkpoint = checkpointOf(run, time);
-      // Use the full engine: the compared branch may need more than the Raft-only one, even if this run does not.
+      // Always use the full engine, because the compared branch may need features that the Raft-only engine lacks.
       this.other = { branch, host: new RunHost(checkpoint, { ...this.ports, createSimulation }) };
     }
     const { host } = this.other;

@@ -44,15 +44,24 @@ export interface HostPorts {
   readonly wallMs: () => number;
 }
 
-/** The worker simulates ahead in steps of this size, shorter than any network hop, so each message is seen in flight. */
+/**
+ * Step size for simulating ahead. It is shorter than any network hop, so that no message is sent and delivered within
+ * one step.
+ */
 export const STRIDE: Micros = 5_000;
 /** How far ahead of the playhead the worker simulates at full priority, to have frames ready if playback speeds up. */
 const SOON: Micros = 1_000_000;
-/** Share of the worker's time for simulating beyond `SOON`. It is small, as rendering and compared runs need the CPU. */
+/**
+ * Fraction of the worker's time spent simulating further ahead than `SOON`. Kept small to leave CPU for rendering and
+ * side-by-side runs.
+ */
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
-/** After this many new operations, the displayed simulation is recloned from a snapshot to share the history's memory. */
+/**
+ * To save memory, the displayed simulation is recloned from a keyframe after this many new operations. A clone shares
+ * its keyframe's history.
+ */
 const WORTH_SHARING = 5000;
 
 export class RunHost {
@@ -65,7 +74,7 @@ export class RunHost {
   private begunAt: Micros;
   private playhead: Micros;
   private shown: Simulation;
-  /** The number of operation records that `shown` shares in memory with the snapshot that it was last cloned from. */
+  /** The length of the operation history that `shown` shares in memory with its keyframe. */
   private shared = 0;
   private scout: Simulation;
   private keyframes: Keyframes;
@@ -131,10 +140,11 @@ export class RunHost {
     return this.keyframes.times;
   }
 
-  /** Simulates ahead for about `budgetMs` at most. Returns false if the rest can wait for the next frame. */
+  /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Simulating up to `soon` is urgent. It includes all the time played so far (`frontier`), even after a seek back.
+    // Simulate urgently up to `soon`: just past the playhead, or the furthest time played so far (`frontier`) if that
+    // is later.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -226,7 +236,10 @@ export class RunHost {
     return this.intervene(time, ...repairInterventions(this.shown));
   }
 
-  /** Undoes the last intervention, keeping the playhead at `time`. If it began a branch, returns to the previous one. */
+  /**
+   * Undoes the last intervention, keeping the playhead at `time`. If that intervention created a branch, returns to the
+   * previous branch.
+   */
   undo(time: Micros): InterventionResult {
     const group = lastUndoGroup(this.run.interventions);
     const [first] = group;
@@ -238,7 +251,7 @@ export class RunHost {
     return this.replayed(requested, first.at - 1, time, ended?.shownUntil);
   }
 
-  /** Reapplies the last undone intervention at its original time, forking the run as it did before. */
+  /** Reapplies the last undone intervention at its original time. */
   redo(time: Micros): InterventionResult {
     const group = this.undone.at(-1) ?? [];
     const [first] = group;
@@ -264,7 +277,7 @@ export class RunHost {
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
-  /** True if this host can simulate `run`: it differs only in interventions, and the loaded engine supports them. */
+  /** True if `run` differs from the current run only in its interventions, and the loaded engine supports them. */
   plays(run: Run): boolean {
     if (!this.shown.whole && run.interventions.some(interventionNeedsFullEngine)) return false;
     return isSameExceptInterventions(this.run, run);
@@ -281,7 +294,7 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // Another client of the worker takes over this run, so forget what the previous one was sent and had asked for.
+    // This host is being reused for a newly loaded run, so reset the update throttle and subscriptions.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -296,7 +309,10 @@ export class RunHost {
     );
   }
 
-  /** If `interventions` need more than the initial Raft-only engine, reruns on the full one, with identical results. */
+  /**
+   * Switches from the Raft-only engine to the full engine if `interventions` need it. The run is replayed, with
+   * identical results.
+   */
   private useEngineFor(interventions: readonly UntimedIntervention[]): void {
     if (this.shown.whole || !interventions.some(interventionNeedsFullEngine)) return;
     const { now } = this.shown;
@@ -331,7 +347,8 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // The look-ahead simulation (`scout`) is at the playhead, so show a clone of it instead of simulating that again.
+    // The look-ahead simulation (`scout`) has reached the playhead. Display a clone of it, to avoid simulating the same
+    // period twice.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -371,8 +388,8 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // A clone shares its operation history with its keyframe, but operations simulated later are stored twice. So clone
-    // again once the keyframe has gained `WORTH_SHARING` operations, to save memory.
+    // Re-clone the keyframe from time to time to save memory: a fresh clone shares the keyframe's operation history
+    // instead of holding a second copy.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

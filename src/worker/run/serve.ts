@@ -28,12 +28,10 @@ export interface ServePorts {
 const SLICE_MS = 8;
 /** Wall time spent catching up to a requested frame before replying. */
 const FRAME_MS = 8;
-/** Interval between metrics updates during a long seek. Shorter seeks send none, or the charts would flicker. */
+/** Interval between metrics updates during a seek. A quicker seek sends no update, which avoids chart flicker. */
 const PROGRESS_MS = 125;
 
-/**
- * The object that simulates a run (`host`), and what the page was last sent of that run, so that only deltas are sent.
- */
+/** The worker's state for one run: its simulator (`host`) and the senders that stream updates to the page. */
 interface HostedRun {
   readonly host: RunHost;
   isResting: boolean;

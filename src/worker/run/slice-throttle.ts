@@ -1,4 +1,7 @@
-/** Sends a run summary on a change, at most five times a second, or else once a second to refresh the trace hash. */
+/**
+ * Throttles run summaries to five a second. An unchanged summary is still resent once a second, to refresh the trace
+ * hash.
+ */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
@@ -7,12 +10,12 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** The interval between run summaries, in ms, is the number of operations divided by this, within fixed bounds. */
+/** For each this many operations in the run, wait 1 ms between run summaries, within the bounds above. */
 const OPERATIONS_PER_MS = 60;
 
 /**
- * The milliseconds to wait between two run summaries sent to the page. If only some keys are measured (`measuredPart`),
- * each summary rescans the history, so the wait grows with its length.
+ * The milliseconds between run summaries sent to the page. When only some keys are measured, each summary rescans the
+ * history, so a longer history gets a longer interval.
  */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
@@ -43,8 +46,8 @@ export class SliceThrottle {
     const slice = takeSlice(shown, run, scenario);
     const nextKey = sliceKey(slice);
     this.checkedMs = wallMs;
-    // Do not resend a summary whose key is unchanged, unless a refresh is due. The exception is paused playback
-    // (`frameAt === now`), where it is always sent so that the displayed counts are exact.
+    // Skip an unchanged summary unless a refresh is due. Never skip while paused (`frameAt === now`), so that the
+    // displayed counts are exact.
     if (nextKey === key && frameAt !== now && wallMs - sentMs < REFRESH_EVERY_MS) return null;
     this.checkedAt = now;
     this.key = nextKey;

@@ -78,7 +78,10 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   return signs.some((shown) => shown !== null) ? signs : null;
 }
 
-/** Predicts a read's result at each replica. Ages are floored to seconds, so they do not change at every heartbeat. */
+/**
+ * Predicts what a read would return at each replica. The data's age is rounded down to whole seconds, so that the
+ * result does not change with every heartbeat.
+ */
 function looksOf(
   simulation: Simulation,
   { service, key, isBoard, settings }: Focus,
@@ -165,7 +168,7 @@ const VOLATILE_FIELDS = [
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // List lengths suffice to detect a change. A finishing operation changes no length, but does change `rest.meters`.
+  // Compare these lists by length only. When an operation finishes, `rest.meters` changes, so that is detected too.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

@@ -1,12 +1,12 @@
-/** Derives version ancestry from the version that each update read (`seen`), only to mark stale values in the UI. */
+/** Works out which values the UI marks as stale, by tracing the version that each update read (`seen`). */
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
 import { INITIAL } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 
-/** Where the next scan of a history resumes. All operations before index `from` have finished and been processed. */
+/** Progress of an incremental scan of the history. Operations before index `from` are already processed. */
 interface Known {
   from: number;
-  /** For each key, the last acknowledged write among the processed operations. */
+  /** The last acknowledged write to each key, among the operations scanned so far. */
   readonly newest: Map<Key, OperationRecord>;
 }
 
@@ -34,7 +34,10 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
   return newest ?? null;
 }
 
-/** Returns the acknowledged versions against which staleness is judged: each replica's newest, and the newest overall. */
+/**
+ * Returns the newest acknowledged version at each replica, and the newest overall. A value that misses any of them is
+ * stale.
+ */
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
   const newest = newestAcknowledged(simulation, key);
@@ -66,10 +69,11 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     if (at === ancestor) return true;
     const made = simulation.operation(at);
     if (!made) return false;
-    // Stop once the chain is older than `ancestor`, to avoid walking a long run back to its start.
+    // Stop early: a version written before `ancestor` began cannot descend from it.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
     if (made.op.f === 'write') return followed(made, wanted);
-    // An unanswered update's base version is unknown. Assume descent if `ancestor` finished before the update began.
+    // This update got no reply, so the version it read is unknown. Assume that it descends from `ancestor` if it began
+    // after `ancestor` finished.
     if (!made.seen) return followed(made, wanted);
     at = made.seen.id;
   }

@@ -28,8 +28,8 @@ export function saveBranch(
 }
 
 /**
- * Intervening in the past forks the run, and the old timeline is saved as a branch. Returns the branch that was saved
- * because of the interventions `newest`, or undefined if they caused no fork.
+ * Returns the branch that saved the old timeline when the `newest` interventions were made in the past. Undefined if
+ * they did not fork the run.
  */
 export function endedBy(
   newest: readonly Intervention[],
@@ -38,8 +38,7 @@ export function endedBy(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // Undo saves a branch too, and it could be mistaken for the one wanted here. Tell them apart by the undone
-  // interventions, which only a branch saved by undo contains.
+  // Undo also saves branches. Skip those, which are recognized by containing an undone intervention.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (one) =>

@@ -16,7 +16,7 @@ export interface Focus {
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly kept: StoredValueKind;
-  /** True if the key is shown as a public display board, with the result of a read rather than the stored value. */
+  /** True if the key is a public display board. A board shows what a read would return, not the stored value. */
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
@@ -39,7 +39,7 @@ export interface Focus {
   readonly hasFrontServices: boolean;
 }
 
-/** The change that clients make to each kind of value, or null if there is no standard one. */
+/** The standard write operation for each kind of value, or null if there is none. */
 export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | null>> = {
   rupees: 'pay',
   seats: 'pay',
@@ -54,7 +54,7 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-/** The kind of value that the UI shows for each data type if the key declares no unit. Unlisted types show rupees. */
+/** Maps a data type to the kind of value shown for keys that declare no unit. The default is rupees. */
 const BARE: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
@@ -137,7 +137,7 @@ export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): 
 const areAllWallets = ({ services }: Scenario): boolean =>
   Object.values(services).every(({ keys }) => keys === undefined);
 
-/** The (service, key) pairs that the user can view: one key per service for each kind of value, such as rupees. */
+/** The (service, key) pairs that the user can view. Each service offers one key per kind of value, such as rupees. */
 export const focusOptions = (scenario: Scenario): readonly Focus[] =>
   areAllWallets(scenario) || focusOf(scenario).isTransfer
     ? [focusOf(scenario)]
@@ -174,7 +174,10 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
   });
 }
 
-/** The key that a user's client acts on: its own if it has the displayed kind of value, else the displayed key. */
+/**
+ * The key that a user-controlled client acts on: its own key if that has the same value type as the displayed key,
+ * otherwise the displayed key.
+ */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
   if (client.key === undefined || client.workload) return null;

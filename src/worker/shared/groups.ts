@@ -25,7 +25,7 @@ export const enabledBugs = ({ services }: Scenario): readonly string[] =>
     (service) => protocolSettingsOf(service, modePreset(service.mode).protocol).bug ?? [],
   );
 
-/** A consistency level's quorum: `need` of `of` replicas, per region or overall as `where` says. */
+/** The quorum that a consistency level requires, such as 2 (`need`) of 3 (`of`) replicas. */
 export interface QuorumNeed {
   readonly need: number;
   readonly of: number;
@@ -61,7 +61,7 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/** Hosts that may store replicas: all, or only those without clients if coordinators store no data. */
+/** The hosts that may store replicas. If coordinators store no data, the hosts that clients connect to are excluded. */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -84,7 +84,7 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
   const needOf = (level: ConsistencyLevelName | number): QuorumNeed => {
     if ((!isLocal(level) && level !== 'EACH_QUORUM') || regions.length === 1)
       return { need: levelSize(level, replicas), of: replicas, where: 'anywhere' };
-    // If regions have different numbers of replicas, use the largest, whose quorum size is enough for all of them.
+    // Use the region with the most replicas: its quorum size is enough for every region.
     const of = Math.max(...regions);
     const where = isLocal(level) ? 'own-region' : 'every-region';
     return { need: levelSize(level, of), of, where };
@@ -111,7 +111,7 @@ export function hasVoterMajority(deciders: Group['deciders'], hosts: readonly st
   return have * 2 > of;
 }
 
-/** Summarizes what a partition side can do from its hosts' abilities. `isAlone`: no other side can accept payments. */
+/** Summarizes what one side of a partition can do. `isAlone` is true if no other side can accept payments. */
 function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['statement'] {
   const [reads, pays] = [powers.map(({ read }) => read), powers.map(canPay)];
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
@@ -131,7 +131,7 @@ interface Known {
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/** Whether each running host can read and write if Raft serves reads locally (without a majority); otherwise null. */
+/** Returns whether each running host can read and write. Null unless Raft is set to serve reads locally. */
 export function withLocalReads(
   simulation: Simulation,
   { service, key, settings }: Focus,
@@ -197,8 +197,8 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Sort from largest to smallest. Reversing first makes the first of two equal sides count as the smaller one, so it
-  // keeps its fill pattern if the other side later splits.
+  // Sort from largest to smallest. Reversing breaks ties in favour of the later side, so that the earlier side keeps
+  // its fill pattern if the later one splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
@@ -215,15 +215,15 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // True if majorities should be counted among Raft's voting members: either the simulation's live state (`known`) is
-  // given, or the mode uses a replicated log.
+  // False if the mode has no voters and there is no live state, so majorities say nothing about a side.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Do not say what each side can serve if there is no partition, or if an injected bug or shards may make it false.
+  // Say what each side can serve only during a partition. Stay silent with injected bugs or shards, which could make
+  // the statement false.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

@@ -45,7 +45,10 @@ export type UntimedIntervention = Intervention extends infer I
 export type ToWorker = { readonly runId: RunId } & RunRequest;
 
 type RunRequest =
-  /** Starts hosting a run. If `from` is given, that run is ended and its simulation reused where possible. */
+  /**
+   * Loads a run into the worker. It replaces the run with id `from`, if given, and reuses that run's simulation where
+   * possible.
+   */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
    * Requests the frame at `time`. Normally, if the simulation has not got that far, the worker sends its latest frame.
@@ -70,7 +73,10 @@ type RunRequest =
       readonly question: number;
       readonly time: Micros;
     }
-  /** Replaces this run's interventions with another run's, unvalidated because some may have no effect in this mode. */
+  /**
+   * Replaces this run's interventions with another run's. Skips validation, because some interventions may have no
+   * effect in this run's mode.
+   */
   | {
       readonly type: 'adopt';
       readonly question: number;
@@ -85,7 +91,7 @@ type RunRequest =
   | { readonly type: 'look-at'; readonly shown: Scenario['shown'] | null }
   /** Replaces the list of branches, after one was renamed or removed. */
   | { readonly type: 'branches'; readonly branches: readonly Branch[] }
-  /** A query about the run beyond the current frame. A newer query of the same kind replaces it. */
+  /** Asks for data that the current frame does not contain. A newer query of the same kind replaces this one. */
   | { readonly type: 'study'; readonly study: RunQuery }
   /** `rest` pauses simulation of the run and keeps its state, until `resume` or `drop`. */
   | { readonly type: 'rest' | 'resume' | 'drop' };
@@ -104,8 +110,8 @@ export type RunQuery =
   /** Cancels the pending search for the next or previous event. */
   | { readonly kind: 'no-step' }
   /**
-   * Asks for the values of metrics at `time`. Each string is a `Reading` (a metric definition) as JSON. Wrapped as
-   * `{casesOf: reading}`, it asks for the items that the metric counted instead.
+   * Evaluates metrics at `time`. Each string is a metric definition (`Reading`) as JSON. To list the items that a
+   * metric counted, send `{casesOf: reading}` instead.
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run with a branch at `time`. `branch` is the branch's id and `run` is its run. */
@@ -126,8 +132,8 @@ export interface Stepped {
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * The time at which presenter view stops if no event was found: the run's start when stepping back, or the time when
-   * the replicas' values stop changing when stepping forward.
+   * Where presenter view stops if no event was found. Stepping back, this is the run's start. Stepping forward, it is
+   * when the replicas' values stop changing.
    */
   readonly end: Micros | null;
 }
@@ -157,14 +163,17 @@ export interface Outlook {
   readonly userMessageInFlight: boolean;
   /** The next time at which automatic playback should slow down for an event, or null if none is known. */
   readonly nextMoment: Micros | null;
-  /** When playback should next slow down for an event of one of the user's own operations. Null if none is known. */
+  /** The next time at which playback should slow down for a user's operation, or null if none is known. */
   readonly nextUserMoment: Micros | null;
 }
 
 export interface FrameAnswer {
   readonly block: Float64Array;
   readonly slice: RunSummary | null;
-  /** Data for the event log and the inspector. Null unless the panel is open and its data is new. */
+  /**
+   * Data for the event log (`feed`) and the inspector (`inside`). Each is null unless its panel is open and the data
+   * has changed.
+   */
   readonly feed: readonly LogEvent[] | null;
   readonly inside: ServiceInspection | null;
   /** True if the last run summary and all open panels' data are up to date for this frame. */
@@ -212,7 +221,7 @@ type RunReply =
   | { readonly type: 'found'; readonly found: RunQueryResult }
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
   | { readonly type: 'fetching' }
-  /** The run cannot be hosted; `detail` names the field or the failure. */
+  /** The worker cannot simulate this run. `detail` describes the error. */
   | { readonly type: 'trouble'; readonly why: RunFailure; readonly detail: string };
 
 /** An operation's outcome so far. `lost` means acknowledged, but no longer on any replica. */

@@ -12,9 +12,9 @@ type Item = readonly [number, OperationRecord];
 export interface Packed {
   /** The number of templates (values shared by many records) that earlier batches have already sent. */
   readonly known: number;
-  /** Parts that many records share, new in this batch. The receiver keeps them, and records refer to them by index. */
+  /** The shared record parts that are new in this batch. The receiver caches them, and records refer to them by index. */
   readonly templates: readonly Part[];
-  /** Sub-objects that only one operation record uses. In `numbers`, -1 refers to the first, -2 to the second, etc. */
+  /** Parts used by only one record. `numbers` refers to them by negative index: -1 is the first, -2 the second. */
   readonly singles: readonly Part[];
   readonly numbers: Float64Array;
 }
@@ -25,7 +25,7 @@ const ABSENT = NaN;
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
-/** True if a reply's values are plain numbers, so it can be packed with a shared template. Others rarely repeat. */
+/** True if a reply's values are plain numbers. Only such replies are alike often enough to share a template. */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 
@@ -37,7 +37,10 @@ function templateOf(reply: Reply): Reply {
 }
 
 export class Packer {
-  /** The index of each template sent so far (a service name, operation or reply that records share), by its JSON. */
+  /**
+   * Maps the JSON of each template already sent to its index. A template is a service name, operation or reply that
+   * several records share.
+   */
   private readonly indices = new Map<string, number>();
 
   pack(items: readonly Item[]): Packed {
@@ -86,10 +89,7 @@ export class Packer {
 export class Unpacker {
   private readonly templates: Part[] = [];
 
-  /**
-   * Decodes one batch of operation records. It must be given every batch from the same `Packer`, in order. A record's
-   * `outcome` is restored from its reply.
-   */
+  /** Decodes one batch of operation records. Pass it all the batches of one `Packer`, in order. */
   unpack({ known, templates: added, singles, numbers }: Packed): Item[] {
     const { templates } = this;
     templates.length = known;

@@ -48,7 +48,7 @@ export function applyListDelta<T>(
   return now;
 }
 
-/** The lists in a run summary that are sent as deltas against the last copy, which both worker and page keep. */
+/** The run summary's lists that are sent as deltas. The worker and the page each keep the previous version. */
 type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seconds'>;
 
 const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [] };
@@ -63,8 +63,8 @@ export class SliceSender {
   private run: Run | undefined;
 
   /**
-   * Encodes a run summary as its difference from the last one sent. Passing the same `run` object as last time enables
-   * a cheaper comparison, so do that only if its interventions have not changed.
+   * Encodes a run summary as a delta from the last one sent. Reuse the same `run` object only while its interventions
+   * are unchanged; reuse makes the comparison cheaper.
    */
   pack(slice: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;

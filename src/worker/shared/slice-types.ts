@@ -46,7 +46,10 @@ export interface Group {
   /** Number of replicas on this side, out of `of` in total. */
   readonly copies: number;
   readonly of: number;
-  /** The voter groups known to this side, as host ids. A commit needs a majority of each group. */
+  /**
+   * The host ids of the voters, as known on this side. A commit needs a majority of every list; joint consensus has two
+   * lists.
+   */
   readonly deciders: readonly (readonly string[])[];
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
@@ -108,7 +111,10 @@ export interface RunSummary extends Holdings {
   readonly formal: Measures['formal'];
   /** The reads of the last ten seconds, and how many of them were fresh. */
   readonly freshness: Measures['freshness'];
-  /** Linearizability since the latest of these: the run's start, a mode switch, or convergence after a heal. */
+  /**
+   * The linearizability result for the current epoch. An epoch begins when the run starts, the mode switches, or the
+   * replicas converge after a heal.
+   */
   readonly epoch: Measures['epoch'];
   readonly periods: readonly ShownPeriod[];
   readonly seconds: readonly SecondSummary[];
@@ -124,8 +130,8 @@ export interface RunSummary extends Holdings {
    */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * For each replica: null if it would refuse a read now, and otherwise the staleness that it would report, rounded
-   * down to whole seconds. Absent if the map shows only stored values.
+   * The staleness that each replica would report for a read, rounded down to seconds, or null if it would refuse the
+   * read. Absent if the map shows only stored values.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
@@ -135,7 +141,9 @@ export interface RunSummary extends Holdings {
   readonly groups: readonly Group[];
   /** By host, the requests that its replica must refuse for lack of a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
-  /** The latest changes by adaptive policies. Undefined unless the displayed service has a policy, enabled or not. */
+  /**
+   * The latest changes made by adaptive policies. Set only if the displayed service has a policy, even a disabled one.
+   */
   readonly policyChanges?: readonly PolicyChange[];
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
@@ -152,7 +160,7 @@ export interface RunSummary extends Holdings {
   readonly phones: readonly Phone[];
   /** Active faults other than cuts and crashes. */
   readonly faults: Faults;
-  /** Present only if the service being viewed runs multi-step transactions (`Flow`), or is called by them. */
+  /** Present only if the displayed service runs or takes part in multi-step transactions. */
   readonly flows?: FlowsSeen;
   readonly blockTree?: BlockTree;
   readonly leader: string | null;
@@ -169,7 +177,10 @@ export interface RunSummary extends Holdings {
   } | null;
 }
 
-/** A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null if no live primary has the follower's log. */
+/**
+ * A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null if the follower's fork of the log has no live
+ * primary.
+ */
 export type ReplicationRole =
   | { readonly role: 'down' }
   | { readonly role: 'primary'; readonly primaries: number }
@@ -213,7 +224,10 @@ export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** By host, the sum of the acknowledged writes sent to it. Only for values that are sums of writes. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /** By host, the sum of the acknowledged writes that it lacks. Omitted if it lacks only writes of the last second. */
+  /**
+   * For each host, the sum of the acknowledged writes that it is missing. A host that is less than a second behind is
+   * omitted.
+   */
   readonly lacking?: Readonly<Record<string, number>>;
   /** By host, the keys that are below zero there. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;

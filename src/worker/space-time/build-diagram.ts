@@ -84,7 +84,10 @@ const takenSpot = ({ ended, endedAt }: Passage): Spot => ({ place: ended, at: en
 
 interface Cones {
   readonly litOf: (passage: Passage) => Lit;
-  /** Whether event `place` on row `line` is part of the selected diagram item, or in its causal past or future. */
+  /**
+   * How an event relates to the selected diagram item. `line` is the event's row and `place` its index in the global
+   * event order.
+   */
   readonly at: (line: number, place: number) => Lit;
   readonly reaches: readonly CausalRange[];
 }

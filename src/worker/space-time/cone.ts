@@ -18,7 +18,7 @@ export interface CausalHop {
   readonly taken: Spot | null;
 }
 
-/** Maps each process to its last event in some event's causal past, or to its first event in the causal future. */
+/** An event's causal past or future, given by its boundary: each process's last past event, or first future event. */
 export type Cone = ReadonlyMap<Endpoint, Spot>;
 
 export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
@@ -49,6 +49,6 @@ export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot)
 export const inPast = (cone: Cone, { to, taken }: CausalHop): boolean =>
   taken !== null && taken.place <= (cone.get(to)?.place ?? -1);
 
-/** `cone` is the causal future of some event. True if this message was sent within it. */
+/** True if the message was sent within `cone`, the causal future of an event. */
 export const inFuture = (cone: Cone, { from, sent }: CausalHop): boolean =>
   sent.place >= (cone.get(from)?.place ?? Infinity);

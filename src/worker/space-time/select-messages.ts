@@ -13,7 +13,10 @@ export const AGAIN_WITHIN: Micros = 3_000_000;
 export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
-/** Whether a message is drawn and, if not, why. A `not-asked` one was filtered out, and does not count as omitted. */
+/**
+ * Whether a message is drawn and, if not, why. `not-asked` means hidden by the filter; such messages are not counted as
+ * omitted.
+ */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
@@ -64,8 +67,8 @@ class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
   /**
-   * Records a message, and returns true if it repeats the previous message of its kind between the same endpoints. If
-   * `own` is not 0, only messages of that operation are compared.
+   * Records a message and returns true if it repeats the previous one. A nonzero `own` limits the comparison to that
+   * operation's messages.
    */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
@@ -99,7 +102,7 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // `own` means that the message serves a client shown in the diagram. Such a message counts as a repeat only if the
-  // previous one was dropped, and a request never counts as one.
+  // Be stricter if the message serves a client shown in the diagram (`own`): only a non-request that follows a dropped
+  // message is a repeat.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

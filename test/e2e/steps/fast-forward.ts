@@ -4,7 +4,10 @@ import { OPENING_STEPS } from '../../../src/store/opening/opening-steps.ts';
 
 export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ id: beat }) => beat))];
 
-/** Presses Enter until the guided intro reaches step `beat`. Each check and press is atomic, so none overshoots. */
+/**
+ * Presses Enter until the guided intro reaches step `beat`. The step check and the key press happen atomically, so it
+ * cannot overshoot.
+ */
 export async function fastForwardTo(page: Page, beat: string): Promise<void> {
   await expect(async () => {
     const now = await page.evaluate(

@@ -19,7 +19,10 @@ export interface FaultCase {
   readonly act: (user: UserDriver) => Promise<void>;
   /** Steps that repeat the fault, if they differ from `act`. */
   readonly again?: (user: UserDriver) => Promise<void>;
-  /** Expected toast texts: after applying the fault (null if none), undoing it, and repeating it to no effect. */
+  /**
+   * The toast expected after the fault is applied (null if none). `undone` is the toast after an undo, and `nothing`
+   * the toast after a repeat that has no effect.
+   */
   readonly done: string | null;
   readonly undone: string;
   readonly nothing: string;

@@ -177,7 +177,7 @@ export function startWithFaults(
   return started(scenario, seed, kinds);
 }
 
-/** The first of `numRuns` random fault plans for which `holds` is false, as JSON, or null. Errors propagate. */
+/** Tries `numRuns` random fault plans. Returns the first that fails `holds`, as JSON, or null if all pass. */
 export function findFailingPlan(
   holds: (plan: FaultPlan) => boolean,
   numRuns: number,

@@ -55,7 +55,7 @@ const addsUp = (run: Simulation): boolean => {
 const kindsIn = new Set<string>();
 
 test.each(Object.entries(SERVICE_SETUPS))(
-  'with the setup %s, the conflicts that reconciliation finds add up to the acknowledged payments that were never debited',
+  'with setup %s, reconciliation accounts for every rupee that was acknowledged as paid but never debited',
   { timeout: 3_600_000 },
   (_, services) => {
     const wrong = findFailingPlan(

@@ -61,7 +61,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
   // The test counts only acknowledged payments. A switch out of CP mode also applies Raft's uncommitted log entries,
   // and those unacknowledged payments can overdraw the wallet.
   test(
-    'acknowledges no more than the initial balance across a switch to CP and back',
+    'acknowledged payments never total more than the initial balance, even across a switch to CP and back',
     { timeout: LONG },
     () => {
       const overpaid = findFailingPlan(
@@ -111,13 +111,13 @@ describe('a ledger in which each replica may spend only its own share of the bal
     expect(belowZero(buggyLedger(wrong), IS_PROOF ? 2000 : 300)).not.toBeNull();
   });
 
-  test('transfers unused rights to the replica that spends, as long as it is connected', () => {
+  test('a replica that has spent its share gets more from the other replicas, unless it is cut off', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: 'share' })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-a', 201);
     pay(200, 'wallet-a', 200);
     pay(300, 'wallet-a', 1);
-    // After rebalancing, replica a again holds rights to about a third of the remaining Rs 400, so it can pay Rs 132.
+    // After rebalancing, `wallet-a` may again spend about a third of the remaining Rs 400, so Rs 132 succeeds.
     pay(1500, 'wallet-a', 132);
     act(1600, { kind: 'cut', fibres: A_OFF });
     pay(5000, 'wallet-a', 1);
@@ -150,12 +150,9 @@ describe('a ledger with a spending limit for partitions', () => {
         change: (seen, asked, at) => change(seen, asked, { ...at, others: [seen, seen] }),
       }),
     ],
-  ])(
-    'the ledger is overdrawn by more than the limit allows if this bug is injected: %s',
-    (_, wrong) => {
-      expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
-    },
-  );
+  ])('an injected bug lets the overdraft exceed the spending limit: %s', (_, wrong) => {
+    expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
+  });
 
   test('refuses payments over the limit while a replica is cut off, and accepts them again once it has caught up', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));

@@ -10,7 +10,7 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
-/** The mode that runs this test's toy protocol, `home`. It replaces AP, because scenarios cannot name new modes. */
+/** The toy protocol `home` runs under the mode name AP, because scenarios cannot define new modes. */
 const HOME: Mode = 'ap';
 const parts: FullEngineParts = {
   ...fullEngineParts,
@@ -64,7 +64,7 @@ test.each(['cp', 'tunable'] as const)(
   },
 );
 
-test('balances that a custom protocol serves appear in the UI’s client state', () => {
+test('with a custom protocol, the UI receives each client’s balance', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const host = new RunHost(checkpointAt(run), { wallMs: () => 0, createSimulation: composed });
   const { slice } = host.frame(ms(2000), Infinity);

@@ -21,7 +21,10 @@ interface Transfer {
   readonly amount: number;
 }
 
-/** The step limit of the search for half-applied transfers that explain a wrong total. If reached, none is blamed. */
+/**
+ * Maximum steps when searching for the half-applied transfers behind a wrong total. If the search hits this limit, no
+ * transfer is blamed.
+ */
 const TRIES = 100_000;
 /** Maximum number of transfers searched to explain a wrong total. With more, some subset would match by chance. */
 const SUSPECTS = 500;

@@ -1,7 +1,6 @@
 /**
- * Checks grow-only sets and unique ids. An element is known once its add is acknowledged or a read returns it, and
- * every later read must contain it. It is lost if it stays missing, stale if it reappears (as in Jepsen's
- * set-full, which does not look for duplicates).
+ * Checks grow-only sets and unique ids. Once an element is acknowledged or read, every later read must contain it. As
+ * in Jepsen's set-full, a missing element is stale if it reappears, and lost if not.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';

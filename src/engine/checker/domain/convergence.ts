@@ -13,7 +13,10 @@ import { counterBreaches, SUMS } from './counter.ts';
 export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
   readonly kind: 'unexpected' | 'diverged';
-  /** Indices of the offending read, and of the operation that added or first returned the element (null if none). */
+  /**
+   * `read` is the index of the offending read. `source` is the index of the operation that added or first returned the
+   * element, or null.
+   */
   readonly read: number;
   readonly source: number | null;
   /**
@@ -153,7 +156,10 @@ function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): 
   return { unexpected, stale };
 }
 
-/** Extends `sums`, a counter's possible values, with each of them plus `amount`. Null if too many, or on overflow. */
+/**
+ * Updates a counter's possible values (`sums`) for an add that may or may not have taken effect. Returns null on
+ * overflow or if there are too many values.
+ */
 function withAddition(sums: Set<number>, amount: number): Set<number> | null {
   if (amount === 0) return sums;
   for (const sum of Array.from(sums)) {

@@ -1,4 +1,7 @@
-/** A counter read must equal all adds acknowledged before it, plus any subset of concurrent or indeterminate adds. */
+/**
+ * Checks counter reads. Each must include every add acknowledged before it, and may include adds that are concurrent or
+ * have an unknown outcome.
+ */
 import { byKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';

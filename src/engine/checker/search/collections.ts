@@ -1,4 +1,7 @@
-/** Sequential specifications of collections. States that differ only in unobserved values are merged. */
+/**
+ * Sequential specifications of collections. Two states count as equal if they differ only in values that no operation
+ * observed.
+ */
 import { firstUnder } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 
@@ -10,7 +13,7 @@ export interface Sequential<State> {
   /** Returns values that must be written before `operation` can apply in `state`. Used only to prune the search. */
   wants?(state: State, operation: RecordedOperation): readonly unknown[];
   gives?(operation: RecordedOperation, want: unknown): boolean;
-  /** For an operation of unknown outcome: the event index after which its effect cannot be seen. Used for pruning. */
+  /** The event index after which an operation with an unknown outcome can have no visible effect. Prunes the search. */
   expires?(operation: RecordedOperation): number;
 }
 
@@ -137,7 +140,10 @@ export function sequentialCounter(init: unknown): Sequential<number> {
   };
 }
 
-/** Sequential specification of a bank without overdrafts. The state is null until a read reveals unknown balances. */
+/**
+ * Sequential specification of a bank without overdrafts. If the initial balances are unknown, the state is null until
+ * the first read.
+ */
 export function bank(init: unknown, operations: Operations): Sequential<Table | null> {
   const answers = init === null ? operations.filter((one) => isRead(one) && one.type === 'ok') : [];
   const known = answers.reduce((first, { end }) => Math.min(first, end), Infinity);
@@ -164,8 +170,8 @@ interface Step {
 }
 
 /**
- * The sequential model of registers accessed by transactions. A read of null is ignored, or means "never written" if
- * `isNilSeen`. To limit the states, it forgets keys that are not read again and stores unread values as null.
+ * The sequential model of transactions over several registers. A read of null means "never written" if `isNilSeen`, and
+ * is otherwise ignored.
  */
 export function multiRegister(
   init: unknown,
@@ -196,8 +202,8 @@ export function multiRegister(
         if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // The next lines shrink the state by dropping keys that are never read again. Skip that for a read-only
-      // transaction, because the search requires it to leave the state unchanged.
+      // The search requires a read-only transaction to leave the state unchanged. After any other transaction, shrink
+      // the state by dropping keys that are never read again.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

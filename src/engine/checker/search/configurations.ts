@@ -1,6 +1,6 @@
 /**
- * Remembers each configuration (the operations linearized so far, plus the state) that the search has visited (Lowe
- * 2017). One that differs only by using more unknown-outcome operations counts as already visited.
+ * The search's memo of visited configurations (Lowe 2017). A configuration is the set of operations linearized so far,
+ * plus the resulting state.
  */
 
 /** Maximum size of the memo, in integers. Once it is full, the search stays correct but slows down. */
@@ -21,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Memoizes the search configuration `same`. `spent` counts the operations of unknown outcome that it has used, by
-   * group. Returns false if the same configuration was already reached using no more of them.
+   * Memoizes the search configuration `same`. `spent` counts, per group, the unknown-outcome operations used to reach
+   * it. Returns false if an earlier visit spent no more in any group.
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

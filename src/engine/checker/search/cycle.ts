@@ -1,7 +1,6 @@
 /**
- * Explains a small non-linearizable history as an ordering cycle. Starts from real-time and reads-from edges, then
- * applies two rules until nothing changes: a read precedes the write that replaced its value; and if another write
- * precedes a read, it also precedes the write that was read.
+ * Explains why a small history is not linearizable, by finding a cycle in the order that its operations must have. The
+ * order follows from real time and from which write each read saw.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { JudgedEdge } from '../judgement.ts';
@@ -24,7 +23,7 @@ interface Write {
   readonly end: number;
 }
 
-/** Maximum number of operations to search for a cycle; a longer cycle would be unreadable. */
+/** Look for a cycle only among at most this many operations; a longer cycle would be unreadable. */
 const MOST = 40;
 
 /**
@@ -76,15 +75,16 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // The appends found in the read's text do not add up to its length, so it is unclear which ones it saw. Give up.
+    // Give up if the matched appends do not add up to the string that was read: it is then unclear which appends the
+    // read saw.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
 }
 
 /**
- * Orders a write `other` relative to a read of the same key. If `other` follows the write that was read (`of`), it must
- * also follow the read. If it precedes the read, it must also precede `of`.
+ * Adds the ordering edge implied by this rule: the write `other` cannot come between a read and the write (`of`) whose
+ * value the read returned.
  */
 function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
   if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
@@ -110,7 +110,10 @@ function writesIn(model: RecordedModel, operations: Operations): readonly Write[
   return writes;
 }
 
-/** Attributes each read to its write. Null if a writer is ambiguous or an operation may not have happened. */
+/**
+ * Matches each read to the write that it saw. Null if a match is ambiguous, or if some operation is not known to have
+ * taken effect.
+ */
 function observationsIn(
   model: RecordedModel,
   init: unknown,
@@ -126,7 +129,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Of the writes of the value that was read, rule out each one that another had overwritten before the read.
+      // Find the writes that this read could have seen. Exclude any that was overwritten by a write of the same value
+      // before the read began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

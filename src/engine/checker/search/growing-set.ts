@@ -1,12 +1,15 @@
 /**
- * Checks linearizability of a grow-only set with unique adds in about sorting time. Each read must contain the
- * previous one, so sorting reads by size orders the adds and reads; that order must agree with real time.
+ * Checks linearizability of a grow-only set with unique adds, about as fast as a sort. The set only grows, so sorting
+ * the reads by size orders all operations. That order must agree with real time.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
-/** A fast linearizability check for a grow-only set. Null (use the general search) on a repeated add or a removal. */
+/**
+ * A fast linearizability check for a grow-only set. Returns null if the history has a removal or a duplicate add, which
+ * need the general search.
+ */
 export function growingSet(
   init: unknown,
   known: readonly RecordedOperation[],
@@ -40,8 +43,8 @@ function hasOrder(
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // `begun` is the earliest point at which this read can be linearized. Earlier reads raise it only once the set has
-    // grown, because reads that returned the same set may be linearized in either order.
+    // `begun` is the earliest point at which this read can be linearized. It must follow all reads of smaller sets, but
+    // reads of the same set may come in any order.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

@@ -2,8 +2,8 @@
 export interface IncrementalSearch {
   readonly steps: number;
   /**
-   * After a failed search, `reached` is a lower estimate and `limit` an upper estimate of the first event that breaks
-   * linearizability.
+   * After a failed search, the first event that breaks linearizability is estimated to lie between `reached` and
+   * `limit`.
    */
   readonly reached: number;
   readonly limit: number;
@@ -14,7 +14,7 @@ export interface IncrementalSearch {
 /** Sorting this many operations is charged to the budget as one search step. */
 const OPERATIONS_A_STEP = 100;
 
-/** Adapts a check that needs no search to `IncrementalSearch`. It is about as fast as a sort, so one call finishes it. */
+/** Wraps a fast check that needs no search as an `IncrementalSearch` that finishes in one call. */
 export class DirectCheck implements IncrementalSearch {
   steps = 0;
   readonly reached = 0;

@@ -17,7 +17,7 @@ export interface JudgeOptions {
 }
 
 const MAX_STEPS = 4_000_000;
-/** Maximum search steps for shrinking a counterexample. One that needed more would contain hundreds of operations. */
+/** Step budget for minimising a counterexample. Only counterexamples with hundreds of operations exceed it. */
 const MOST_TO_EXPLAIN = 100_000;
 /**
  * The objects in a history, such as its keys, take turns being searched. Each gets this many steps in the first round,
@@ -112,8 +112,8 @@ export class LinearizabilityJudge {
   }
 
   /**
-   * Bisects for the index of the first event at which the history of `object` stops being linearizable. `failed` is the
-   * search that found it non-linearizable, and gives the lower bound and the first guess.
+   * Binary-searches for the index of the event that first makes the history of `object` non-linearizable. `failed`, the
+   * search that found the violation, supplies the lower bound and first guess.
    */
   private *findFirstBad(
     object: JudgedObject,

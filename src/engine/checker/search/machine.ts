@@ -7,7 +7,7 @@ export const IMPOSSIBLE = -1;
 
 export interface Machine {
   readonly initial: number;
-  /** The memory cost of the states created so far, in search steps, so that it counts against the search budget. */
+  /** The memory used by the states created so far, converted to search steps and charged to the search budget. */
   readonly effort: number;
   step(state: number, action: number): number;
   looks(action: number): boolean;

@@ -2,11 +2,11 @@ import { firstUnder } from '../../history/recorded.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
-/** A transaction, or a part of one, that takes effect atomically at one point of the serial order being searched for. */
+/** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The transaction took effect between the event indices `call` and `end`. `end` is no later than the completion of
-   * any transaction that read its writes.
+   * The range of event indices in which the transaction took effect. `end` is capped at the completion of any
+   * transaction that read its writes.
    */
   call: number;
   end: number;

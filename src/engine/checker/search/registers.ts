@@ -99,7 +99,10 @@ export class RegisterMachine implements Machine {
   readonly effort = 0;
   readonly tasks: readonly SearchTask[];
   private readonly actions: Omit<RegisterClaim, 'call' | 'end'>[] = [];
-  /** Each action's precondition: the id of the value that the register must hold, or `~id` for any other value. */
+  /**
+   * Each action's precondition, as a value id: `id` means that the register must hold that value, and `~id` that it
+   * must not.
+   */
   private readonly wanted: (readonly number[])[] = [];
 
   constructor({ initial, claims }: Register) {

@@ -60,13 +60,13 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly frames: Frame[] = [];
   private state: number;
   /**
-   * The current search position, used as the memoization key. Element 0 is the unplaced operation that completes first,
-   * element 1 is the model's state, and the rest are the operations still open at that point.
+   * The search position, used as the memoization key: [the next operation to complete, the model's state, ...the
+   * operations open at that point]. It lists only operations that are not yet linearized.
    */
   private readonly here: number[] = [];
   /**
-   * If the operation linearized last has an unknown outcome, this is the state without that operation, so that the
-   * search can prune the operation when it makes no difference. Otherwise it is `IMPOSSIBLE`.
+   * The state before the last linearized operation, if that operation's outcome is unknown; otherwise `IMPOSSIBLE`.
+   * Used to prune operations that make no difference.
    */
   private without = IMPOSSIBLE;
   private arrived = true;
@@ -186,8 +186,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * True if applying `action` gives the same state whether or not the previous operation took effect. That operation,
-   * the last one linearized, has an unknown outcome.
+   * True if the last linearized operation has an unknown outcome, and `action` leads to the same state with or without
+   * that operation.
    */
   private neededNothing(action: number): boolean {
     if (this.without === IMPOSSIBLE) return false;

@@ -10,7 +10,7 @@ const NOBODY = -1;
 /** Inspecting this many transactions is charged to the budget as one search step. */
 const LOOKS_A_STEP = 10;
 
-/** Transactions in ascending order, with a cursor to quickly find the first one not yet in the serial order. */
+/** A sorted list of transactions that can quickly find the first one not yet placed in the serial order. */
 class Waiting {
   readonly members: number[] = [];
   private from = 0;
@@ -46,7 +46,10 @@ interface Version {
 /** A decision that one writer of a register precedes another. */
 type Choice = readonly [first: number, second: number];
 
-/** A learned constraint: given the choices in `because`, a transaction must wait for one of those in `on`. */
+/**
+ * A constraint on the search: while the choices in `because` hold, a transaction must come after at least one of the
+ * transactions in `on`.
+ */
 interface Wait {
   readonly on: readonly number[];
   readonly because: readonly Choice[];
@@ -92,7 +95,7 @@ export class SerialOrder implements IncrementalSearch {
       if (this.steps >= until) return null;
       this.reached = Math.max(this.reached, this.nodes[this.next]!.end);
       let found = this.readyFrom(this.next, true);
-      // If no transaction can go next in real-time order, look again without it, unless the model requires it.
+      // No transaction can go next in real-time order. If the model allows it, try again ignoring real time.
       if (typeof found !== 'number' && !this.isTimed) found = this.readyFrom(this.next, false);
       if (typeof found === 'number') this.place(found);
       else if (!this.learn(found)) return false;
@@ -125,8 +128,8 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // Any other writer of this register that finished before the last read of this transaction's write began must be
-      // ordered first. Otherwise it would overwrite the value before that read.
+      // `lastRead` is when the last read of this transaction's write began. Any other writer of the register that
+      // finished before then must come first, or it would overwrite the value too early.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }

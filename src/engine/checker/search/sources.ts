@@ -1,6 +1,6 @@
 /**
- * Computes which operations each result may depend on. Shrinking a failing history must remove a write together with
- * its possible readers; otherwise the rest would fail only because that write is missing.
+ * Finds the writes that each result may depend on. When shrinking a failing history removes a write, it must remove the
+ * possible readers too, or they would become false violations.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { firstUnder } from '../../history/recorded.ts';
@@ -15,7 +15,10 @@ export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/** Maximum operation counts, since all pairs are compared: `MOST` for registers, `MOST_SLOWLY` for collections. */
+/**
+ * Limits on history size, since the search is quadratic: `MOST` operations for registers, `MOST_SLOWLY` for
+ * collections.
+ */
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 
@@ -144,8 +147,7 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // No write that could still be current has the value that was read, so the read is stale. Link it to the last
-      // overwritten write of that value, since it still depends on that write.
+      // The read is stale: every write of its value has been overwritten. It still depends on one, so use the latest.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),
@@ -158,7 +160,7 @@ function mayDependOn(reader: RecordedOperation, other: RecordedOperation): boole
   switch (f) {
     case 'get':
       return other.f !== 'get' && type === 'ok' && String(answered).includes(String(other.asked));
-    // A dequeue depends on its item's enqueue, and an enqueue on the dequeues that may have removed its item.
+    // A dequeue depends on the enqueue of its item. An enqueue depends on any dequeue that may have removed its item.
     case 'dequeue':
       return other.f === 'enqueue' && type === 'ok' && isSameRecordedValue(answered, other.asked);
     case 'enqueue':

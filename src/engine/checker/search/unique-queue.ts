@@ -32,7 +32,10 @@ interface Queue {
   readonly open: readonly number[];
 }
 
-/** A fast linearizability check for a queue of unique values. Null (use the general search) if a value repeats. */
+/**
+ * A fast linearizability check for a queue of unique values. Returns null if a value repeats, in which case the general
+ * search is needed.
+ */
 export function uniqueQueue(
   init: unknown,
   known: readonly RecordedOperation[],
@@ -85,8 +88,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
   /**
-   * Assumes that the queue was empty at `emptyAt`. Some items must then have left it although no dequeue returned them.
-   * True if each can be matched to an earlier dequeue with an unknown outcome.
+   * True if dequeues with unknown outcomes can account for every item that must have left the queue unseen, given that
+   * the queue was empty at `emptyAt`.
    */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
@@ -97,8 +100,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // This dequeue found the queue empty, so look for a moment during the call when the queue could have been empty.
-    // Search from the call's start, and from the start of each later dequeue of unknown outcome.
+    // A dequeue that returned "empty" is valid only if the queue could have been empty at some moment during it. Search
+    // from its start, and from each unknown-outcome dequeue that began during it.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -106,7 +109,10 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/** Each element's dequeue deadline under FIFO: the earliest completed dequeue of any element enqueued after it. */
+/**
+ * For each element, the time by which FIFO requires it to be dequeued: when any later element's dequeue first
+ * completes.
+ */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);
@@ -127,8 +133,8 @@ function fullTimes(elements: readonly Element[]): readonly Span[] {
   const full: { call: number; end: number }[] = [];
   const times = elements.flatMap(({ put, taken }) => {
     if (!taken) return [];
-    // The element is certainly in the queue from the time when either its enqueue or its dequeue has completed, until
-    // the time when both have begun. This interval can be empty.
+    // The element is certainly in the queue from the end of its enqueue to the start of its dequeue. The interval is
+    // empty if the two calls overlap.
     const time = { call: Math.min(put.end, taken.end), end: Math.max(put.call, taken.call) };
     return time.call < time.end ? [time] : [];
   });

@@ -22,8 +22,8 @@ interface Value extends Span {
 }
 
 /**
- * True if the register's history qualifies for the fast check: no value is written twice, and no failed compare-and-set
- * says that the register did not hold some value (`missed`).
+ * True if the fast check applies to this register: no value is written twice, and no failed compare-and-set rules out a
+ * value (`missed`).
  */
 export function hasUniqueValues({ initial, claims }: Register): boolean {
   const made = new Set([initial]);
@@ -46,14 +46,15 @@ function hasOrder(register: Register): boolean {
     if (first.maker && first.maker.saw !== NOTHING) continue;
     const chain = { f: Infinity, s: -Infinity };
     for (let value: Value | null = first; value; value = value.next) {
-      // A stale read: this value existed (by `value.f`) before an operation that saw an older one began (`chain.s`).
+      // Stale read: an operation saw an older value, although it began after this value had been written.
       if (value.f < chain.s) return false;
       widen(chain, value.s, value.f);
       chained++;
     }
     chains.push(chain);
   }
-  // Every value must descend from a plain write or the initial value. Any other lies on a cycle, a violation.
+  // A value that is in no chain descends from itself instead of from a plain write or the initial value. That is a
+  // violation.
   return chained === values.size && areOrderable(chains);
 }
 

@@ -7,8 +7,8 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * Models in which each operation depends on the previous one. When a counterexample is shrunk by removing an operation,
- * the next operation is treated as a blind write.
+ * Models in which each operation depends on the previous one. If shrinking a counterexample removes an operation, its
+ * successor counts as a blind write.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 

@@ -11,7 +11,7 @@ export interface CycleShape {
   readonly apart: boolean;
 }
 
-/** The search for a shorter cycle may visit `LEAST_WORK` edges, plus `WORK_A_MEMBER` for each node of the component. */
+/** The search budget, in edges visited, is `LEAST_WORK` plus `WORK_A_MEMBER` per node of the component. */
 const WORK_A_MEMBER = 50;
 const LEAST_WORK = 100_000;
 /** Until the first cycle has been found, the search may do this many times its normal budget of work. */

@@ -17,7 +17,7 @@ export const KIND = {
   process: 8,
   /** `from` completed before `to` began. */
   realTime: 16,
-  /** A read-write anti-dependency (`rw`) in which only real time shows the order of the key's two versions. */
+  /** An anti-dependency (`rw`) edge whose version order is known only from real time. */
   rwInTime: 64,
   /** An anti-dependency (`rw`) edge whose version order is known only from the order of one process's transactions. */
   rwInSession: 128,

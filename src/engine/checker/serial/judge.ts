@@ -29,7 +29,7 @@ export interface Isolated {
   readonly holds: Isolation | null;
 }
 
-/** Analysis specific to a data type (lists or registers), from which anomalies are derived. */
+/** What the checker derives from a history of lists or registers: anomalies and transaction dependencies. */
 export interface Records {
   readonly found: readonly FoundAnomaly[];
   readonly happened: Uint8Array;
@@ -59,8 +59,8 @@ export const hasAnomaly = (
 ): boolean => records.found.length > 0 || hasCycle(dependenciesOf(transactions, records, true));
 
 /**
- * Finds and classifies the isolation anomalies in these transactions. If `isTimed` is false, event indices order only
- * the events within each process, and real-time order is not checked.
+ * Finds and classifies isolation anomalies. If `isTimed` is false, it checks each process's own order but not real-time
+ * order.
  */
 export function isolationOf(
   transactions: readonly RecordedTransaction[],
@@ -104,8 +104,8 @@ export function isolationOf(
 }
 
 /**
- * Finds one dependency cycle per anomaly kind in each strongly connected component, skipping kinds that a cycle already
- * found implies. Also returns the strongest isolation level that permits those cycles.
+ * Finds example cycles for each kind of anomaly, omitting redundant ones. Also returns the strongest isolation level
+ * that allows the cycles.
  */
 function cyclesOf(dependencies: BuiltDependencyGraph) {
   const finder = new Cycles(dependencies);
@@ -120,8 +120,8 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
       const known = component.flatMap((member) => reported.get(member) ?? []);
       if (known.some((kind) => implies(kind, wanted))) continue;
       let cycle = finder.shortest(component, shape, (found) => implies(cycleKindOf(found), wanted));
-      // The search has a step limit, so in a huge strongly connected component it may miss the wanted kind of cycle. If
-      // nothing is reported for this component yet, accept any cycle.
+      // The step limit may stop the search before it finds the wanted kind of cycle. Accept any cycle then, so that
+      // this component is still reported.
       if (!cycle && known.length === 0 && shape.rest === search.kinds) {
         cycle = finder.shortest(component, { ...shape, first: search.kinds }, () => true);
       }

@@ -120,7 +120,10 @@ export class Lists {
     }
   }
 
-  /** True if `returned` and the longest read so far are prefixes of one another. Updates the longest read. */
+  /**
+   * True if `returned` is a prefix or an extension of the longest list read so far. An extension becomes the new
+   * longest.
+   */
   private compare(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longest } = list;
     const common = Math.min(returned.length, longest.length);
@@ -190,7 +193,7 @@ export class Lists {
   depend(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
       const writers = list.longest.map((each, place) => this.writerOf(list, each, place));
-      // `written[i]` is the transaction that appended element `i` or, if that is unknown, the last known writer.
+      // `written[i]` is the transaction that appended element `i`, or else the nearest known writer before it.
       const written: number[] = [];
       let last = NOBODY;
       for (const writer of writers) {

@@ -36,7 +36,7 @@ export class RwRegisters {
   readonly found: FoundAnomaly[] = [];
   readonly happened: Uint8Array;
   isWhole = true;
-  /** Versions written more than once, as JSON of [key, value]. */
+  /** The [key, value] pairs that were written more than once, each as a JSON string. */
   readonly twice = new Set<string>();
   private readonly transactions: readonly RecordedTransaction[];
   private readonly init: unknown;
@@ -173,8 +173,8 @@ export class RwRegisters {
   }
 
   /**
-   * Finds transactions that must have overwritten the version: for each process that wrote or read it, that process's
-   * next transaction that writes the same register.
+   * Finds the transactions that must have overwritten this version. When a process writes or reads a version, its next
+   * write to that register must come after that version.
    */
   private overwritersOf(
     { by, readers }: Version,

@@ -1,7 +1,6 @@
 /**
- * Checks eventual and strong eventual consistency from replica state, if available. Otherwise uses each key's reads
- * after its last write: if they agree, the replicas converged; if not, the verdict is `unknown`, since they still
- * might.
+ * Checks eventual and strong eventual consistency. If replica state is unavailable, compares the reads after each key's
+ * last write. Differing reads give `unknown`, as the replicas may yet converge.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
@@ -21,9 +20,9 @@ export interface ReplicaConvergence {
 
 export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /** How many acknowledged writes were checked against replica state or, without that state, how many final reads. */
+  /** The number of acknowledged writes checked. If replica state is unavailable, the number of final reads compared. */
   readonly checked: number;
-  /** Indices of the operations that serve as evidence: those showing a violation, or the two reads that disagreed. */
+  /** Indices of the operations that prove a violation: the lost writes, or two final reads that disagree. */
   readonly operations: readonly number[];
 }
 

@@ -4,16 +4,13 @@ export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /**
-   * Set on an edge between two writes. It is the operation that came after `from` but read the value of `to`, which
-   * proves that `to` overwrote `from`.
-   */
+  /** On a write-write edge, the read that proves the order: it came after `from`, yet returned the value of `to`. */
   readonly reader?: number;
   /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
   /**
-   * Set on an edge that was inferred from a path in the graph. `from` and `to` are the ends of that path. `edges` is
-   * how many edges the graph had then, so a proof can find the path again.
+   * The path that this edge was inferred from, if any. A proof can find that path again between `from` and `to`, using
+   * only the graph's first `edges` edges.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
@@ -92,7 +89,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // The nodes tried above lie only on paths between cycles, so follow edges from one of them to reach a cycle.
+  // None of the nodes tried is on a cycle. Each leads to one, so follow the edges until a node repeats.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }
@@ -108,7 +105,7 @@ function nodeOnCycle(graph: Graph, start: number): number {
   return at;
 }
 
-/** The shortest path with at least one and fewer than `below` edges (breadth-first), or null. */
+/** The shortest non-empty path from `start` to `end` with fewer than `below` edges, or null. */
 export function path(
   graph: Graph,
   start: number,

@@ -1,7 +1,6 @@
 /**
- * Builds the reads-from and session-order relations, by which Biswas & Enea (OOPSLA 2019) and Bouajjani et al. (POPL
- * 2017) define weak consistency models. A read's value identifies its writer, unless it was written twice. Also
- * collects reads that no model allows.
+ * Builds the reads-from and session-order relations that define weak consistency models (Biswas & Enea, OOPSLA 2019;
+ * Bouajjani et al., POPL 2017). Also collects reads that no model allows.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains } from './partial-order.ts';
@@ -88,7 +87,8 @@ export class SessionDependencies implements SessionChains {
       sessions.set(session, by);
       happened.push(by);
     });
-    // If a transaction's write was read, it must have committed, so include its own reads too.
+    // A transaction of unknown outcome must have committed if its write was read. Add it to `happened`, so that this
+    // loop visits it too.
     for (const by of happened) {
       this.reads[by] = this.readsOf(by);
       for (const { from } of this.reads[by]) {

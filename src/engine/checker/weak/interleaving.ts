@@ -26,7 +26,10 @@ export class Interleaving {
   private readonly waitsFor: Int32Array;
   private readonly at: Int32Array;
   private readonly placed: number[] = [];
-  /** For each write (writer and key), the number of its readers not yet ordered. An initial value's writer is -1. */
+  /**
+   * For each write, how many of its readers are still to be ordered. Keyed by writer (-1 for the initial value) and
+   * key.
+   */
   private readonly readers = new Map<string, number>();
   /** For each key, its writers among the transactions ordered so far. The last one wrote the key's current value. */
   private readonly current = new Map<string, number[]>();
@@ -72,7 +75,10 @@ export class Interleaving {
     return false;
   }
 
-  /** Appends to the order every read that can legally come next. Returns the writes that could, in history order. */
+  /**
+   * Appends every read that can legally come next in the order. Returns the candidates for the next write, in history
+   * order.
+   */
   private advance(): number[] {
     const { chains, keys } = this.dependencies;
     for (;;) {

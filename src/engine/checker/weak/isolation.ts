@@ -23,8 +23,8 @@ export type WeakIsolationLevel =
   | 'weak-causal';
 
 /**
- * Called for each transaction `seen` that wrote the key of `read` and was visible to the reader. The callback orders
- * `seen` before the write that `read` returned.
+ * Adds an ordering constraint: transaction `seen`, a visible writer of the key, must precede the write that `read`
+ * returned.
  */
 type Force = (seen: number, read: ExternalRead) => void;
 
@@ -58,8 +58,8 @@ export function contradictionAt(
 }
 
 /**
- * Builds the ordering edge "write `seen` precedes write `writer`". It follows because `reader` comes after `seen` but
- * returned the value of `writer`, which must therefore have overwritten `seen`.
+ * Builds the edge `seen` -> `writer`. `reader` comes after `seen` but read from `writer`, so `writer` must have
+ * overwritten `seen`.
  */
 export function overwritten(
   seen: number,
@@ -72,8 +72,8 @@ export function overwritten(
 }
 
 /**
- * Checks read committed: once a transaction T has read from a writer W, T's later reads must see W's other writes. For
- * each key that W wrote, passes W and T's next read of that key to `force`.
+ * Adds the ordering constraints of read committed: once a transaction has read from a writer, its later reads must not
+ * miss that writer's other writes.
  */
 function committed(
   { keys }: SessionDependencies,
@@ -115,8 +115,8 @@ function atomic(
 }
 
 /**
- * Finds the writes that each read must see under causal consistency. For every session, takes its last write to the
- * read's key that happened before the read, and calls `force` with that write and the read.
+ * Calls `force` for each write that a read must see under causal consistency: each session's last write to the key that
+ * happened before the read.
  */
 function causal(
   dependencies: SessionDependencies,

@@ -25,11 +25,14 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/** Before inferring more ordering edges, a quick search for an order may take a step per transaction plus this many. */
+/** Step budget for the quick first search for a valid order. One more step is allowed per transaction. */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
-/** The limit on transactions × sessions in one part of a history. The vector clocks need that many 4-byte entries. */
+/**
+ * Caps the memory for vector clocks. Each independent part of a history needs transactions × sessions entries of 4
+ * bytes.
+ */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
 interface Part {
@@ -100,8 +103,8 @@ export class WeakModels {
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // The read is provably stale only if dependency paths lead from the returned write to the newer write, and from
-    // that to the read. Without them, prove that the read is invalid instead, for example of a value never written.
+    // Staleness needs the dependency path `returned` → `expected` → `read`. Without it, look for another flaw, such as
+    // a read of a value that was never written.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
@@ -110,7 +113,10 @@ export class WeakModels {
     return reindexProof(proofOf(transactions, contradiction, judge), positions);
   }
 
-  /** Checks the history against `model`. For speed, first tries the operations `few`, which broke a stronger model. */
+  /**
+   * Checks the history against `model`. For speed, first checks only `few`, the operations that violated a stronger
+   * model.
+   */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {
       const left = contradictionOf(model, fewer, causality(fewer), PROOF_BUDGET);

@@ -1,6 +1,6 @@
 /**
- * Converts a run's history to one transaction per operation, at the same indices. Sessions are clients and written
- * values are operation ids. Failed operations and unanswered reads become empty transactions.
+ * Converts each operation in a run's history to a transaction, with one session per client. A write's value is its
+ * operation id. Failed operations and unanswered reads become empty transactions.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import { INITIAL } from '../../model.ts';

@@ -1,7 +1,4 @@
-/**
- * A partial order built from edges, with a vector clock per node that counts its predecessors in each chain. If
- * the edges have a cycle, that is stored instead of the clocks.
- */
+/** A partial order, stored as one vector clock per node. If the given edges form a cycle, the cycle is stored instead. */
 import { Graph, contradictionIn } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 

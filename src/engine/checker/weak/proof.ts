@@ -1,4 +1,7 @@
-/** Turns a cycle into a small proof: drops its supporting transactions for as long as the rest violates the model. */
+/**
+ * Shrinks a dependency cycle to a small proof, by dropping transactions while the remaining ones still violate the
+ * model.
+ */
 import { Graph, path } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 import { SessionDependencies, NOBODY } from './dependencies.ts';
@@ -37,8 +40,8 @@ export function proofOf(
 ): ModelProof {
   let members = membersOf(transactions, contradiction);
   let found: EdgeCycle | null = null;
-  // Shrink the proof by removing runs of transactions while the violation remains. Try long runs first, and the latest
-  // ones first, because a proof made of early transactions is easiest to follow.
+  // Shrink the proof by removing chunks of transactions as long as the violation remains, largest chunks first. Remove
+  // from the end first, since a proof made of early transactions is easiest to follow.
   let work = 0;
   for (let span = members.length >> 1; span > 0; span >>= 1) {
     for (let end = members.length; end > 0 && work < SHRINK_BUDGET; end -= span) {
@@ -51,8 +54,8 @@ export function proofOf(
     }
   }
   const left = subHistory(transactions, members);
-  // If shrinking removed nothing, check the remaining transactions again to find their cycle. That check has a smaller
-  // search budget and may fail; the violation is then reported without a cycle.
+  // If shrinking removed nothing, no cycle is known yet, so search for one. If the search exceeds its budget, report
+  // the violation without a cycle.
   found ??= judge(new SessionDependencies(left)) ?? { edges: [], cycle: [] };
   const { cycle, support } = unfolded(left, found);
   const readers = cycle.flatMap(({ why, from, to, reader }) => {
@@ -92,7 +95,7 @@ export function subHistory(
   });
 }
 
-/** Maps a proof about a sub-history to the full history. `names` holds the full history's indices. */
+/** Converts a proof's indices from a sub-history to the full history. Index `i` becomes `names[i]`. */
 export function reindexProof(proof: ModelProof, names: readonly number[]): ModelProof {
   const name = (place: number): number => names[place] ?? NOBODY;
   const edge = ({ from, to, why, reader, replaced }: OrderEdge): OrderEdge => ({
@@ -123,8 +126,8 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
 }
 
 /**
- * Returns the cycle together with the edges that support it. These are the edges from which its inferred edges were
- * derived, and the reads that prove that a transaction of unknown outcome committed.
+ * Returns the cycle and its supporting evidence: the edges used to infer the cycle's edges, and the reads showing that
+ * transactions of unknown outcome committed.
  */
 function unfolded(
   all: readonly WeakModelTransaction[],

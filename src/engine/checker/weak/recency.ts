@@ -5,7 +5,10 @@ import { StalenessMeter } from '../staleness.ts';
 import type { Staleness } from '../staleness.ts';
 import type { ModelProof } from './proof.ts';
 
-/** Staleness limits for a read: `k` missed writes, and time `t` since the first was acknowledged. */
+/**
+ * Staleness limits for a read: at most `k` missed writes, and at most time `t` since the first of them was
+ * acknowledged.
+ */
 export interface Bounds {
   readonly k: number;
   readonly t: Micros;

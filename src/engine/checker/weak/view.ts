@@ -33,7 +33,7 @@ export class SessionView {
     this.propagate(first);
   }
 
-  /** Marks this session as having no valid order, since `edge` puts a transaction before the initial state. */
+  /** Marks the session as impossible to order, because `edge` puts a transaction before the initial state. */
   refuse(edge: OrderEdge): void {
     this.edges.push(edge);
     this.broken = true;
@@ -53,10 +53,7 @@ export class SessionView {
     );
   }
 
-  /**
-   * Each added ordering edge has a vector clock of the operations that precede it. Merges the new edge's clock into
-   * every added edge that it leads to, and sets `broken` if this reveals a cycle.
-   */
+  /** Merges a new ordering edge's vector clock into every added edge that it leads to. Sets `broken` on a cycle. */
   private propagate(newEdge: Added): void {
     const waiting = [newEdge];
     for (const next of waiting) {

@@ -37,7 +37,7 @@ export function contradictionOfViews(
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
       const found = contradictionOfView(dependencies, shared, reads, []);
-      // A session with a valid causal order also satisfies PRAM (pipelined RAM), which is weaker.
+      // Causal consistency implies PRAM (pipelined RAM), so a session with a valid causal order needs no PRAM check.
       if (!found || memory === 'causal') {
         if (found) return found;
         continue;
@@ -101,7 +101,7 @@ function contradictionOfView(
   return view.broken ? contradictionIn(dependencies.size, [...edges, ...view.edges]) : null;
 }
 
-/** Adds the edges that any total order explaining all reads must have, until no more follow or they contradict. */
+/** Adds the ordering edges that the reads force. Repeats until no new edge follows or a contradiction appears. */
 export function saturateEdges(
   dependencies: SessionDependencies,
   happened: PartialOrder,
@@ -138,7 +138,7 @@ export function saturateEdges(
   }
 }
 
-/** Picks a minimal element of `some` and drops those that it precedes, since edges to them follow by transitivity. */
+/** Picks a minimal element of `some` and removes its successors. Edges to the successors are implied by transitivity. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,
@@ -164,7 +164,7 @@ function nextWriter(
   return writers[low];
 }
 
-/** The edge from a read to `next`, the write that replaced the value it returned. */
+/** The anti-dependency edge: a read must precede `next`, the write that overwrote the value read. */
 function unseen({ by, from }: ExternalRead, next: number, edges: number): OrderEdge {
   const rests = from === NOBODY ? {} : { rests: { from, to: next, edges } };
   return { from: by, to: next, why: 'overwrite', replaced: from, ...rests };

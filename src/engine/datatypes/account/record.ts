@@ -17,7 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How many extra times retries applied this debit or credit. Undoing the posting reverses only the first time. */
+  /** The number of duplicate debits or credits caused by retries. Undoing the posting does not reverse them. */
   readonly repeats?: number;
 }
 
@@ -119,19 +119,19 @@ const forgetsUndos: Partial<Kind> = {
 
 export const account: Kind = {
   name: 'account',
-  // Clients have no operations (`acts`) on an account. Only other services call it, with those in `serves`.
+  // Clients cannot call an account (`acts` is empty). Other services can, using the operations in `serves`.
   acts: [],
   serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change,
   told: resultOf,
   under: ({ idempotent }) => (idempotent === false ? { change: repeating } : {}),
-  // An overloaded bank may decline a new debit or credit, but must finish earlier ones (settle or undo).
+  // An overloaded bank may decline a new debit or credit, but never a request to settle or undo an earlier one.
   decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/** The rupees spent out of credits that a saga later cancelled, i.e. the overdraft there would be without them. */
+/** How many rupees the account spent that it had only because of credits that a saga later cancelled. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

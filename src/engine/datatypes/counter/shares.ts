@@ -27,10 +27,7 @@ interface SwitchSnapshots extends PnCounter {
 }
 
 interface Shared extends CounterState {
-  /**
-   * The replicas' counter values as of the last switch to a mode in which each replica sells its share of the stock
-   * independently. Absent if there was no such switch.
-   */
+  /** The counter snapshots taken at the last switch to a mode in which replicas sell independently, if any. */
   readonly versions?: SwitchSnapshots;
   /** The counter snapshots that replicas exchanged at the last switch to a log-based mode such as Raft, if any. */
   readonly log?: SwitchSnapshots;
@@ -53,15 +50,15 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
 }
 
 /**
- * How much stock may be sold after a switch to a replicated log (Raft). It is the remaining stock, less the shares of
- * replicas that have not yet reported and so may have sold theirs.
+ * The stock that is safe to sell after a switch to Raft. A replica that has not reported yet may have sold its whole
+ * share, so that share is excluded.
  */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // `versions` collects one snapshot from each replica at an earlier mode switch. While any is missing, the other
-  // replicas' shares of the stock are unknown, so nothing may be sold.
+  // Sell nothing until every replica has reported its count from the earlier mode switch, because the shares are
+  // unknown until then.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
@@ -69,7 +66,7 @@ function commonIn(state: Shared): number {
   return unheard.reduce((sum, replicaId) => sum - partOf(state, replicaId, log.copies), left);
 }
 
-/** Merges two sets of replica snapshots from the same mode switch (`since`). Otherwise returns the later set. */
+/** Merges two sets of replica snapshots. If they come from different mode switches, keeps only the newer set. */
 function joined(
   a: SwitchSnapshots | undefined,
   b: SwitchSnapshots | undefined,

@@ -7,7 +7,10 @@ import { greater, sums } from '../record.ts';
 import type { Counts } from '../record.ts';
 
 export interface RightsTransfers {
-  /** When the value was last split into per-replica spending rights (initially 0). Earlier transfers no longer count. */
+  /**
+   * When the counter's spending rights were last divided among the replicas (initially 0). Earlier transfers are
+   * ignored.
+   */
   readonly since: Micros;
   /** Total transferred, by (giver, receiver) pair. */
   readonly given: Counts;

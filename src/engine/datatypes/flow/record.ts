@@ -17,9 +17,9 @@ export interface Payment<Stage extends string = string> {
   readonly stage: Stage;
   /** Indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
-  /** With `failover` on, set once a call to a service times out. The payment's later calls try another replica first. */
+  /** Set when a service call times out and `failover` is on. Later calls then try another replica first. */
   readonly late?: true;
-  /** Set if a debit was declined for insufficient funds. The client is told so before other steps are undone. */
+  /** Set if a debit was declined. The client then gets the reply `insufficient` instead of `returned`. */
   readonly short?: true;
 }
 
@@ -111,8 +111,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore the result of a call that no payment is waiting for. For `pay-to` requests, return an equal copy instead of
-  // `seen` itself, because the trace hashes of existing runs depend on that.
+  // Ignore a result that no payment is waiting for. For `pay-to`, return a copy of `seen`: returning the same object
+  // would change the trace hashes of existing runs.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -147,7 +147,7 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   return contentOf(table, [...payments, payment]);
 }
 
-/** Extra behaviour for multi-step payments whose requests name a payee (`pay-to`). */
+/** Adds the `pay-to` action, which starts a multi-step payment to a named payee. */
 const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   acts: [
     {

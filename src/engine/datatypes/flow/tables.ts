@@ -4,8 +4,8 @@ import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * Retry policy for a single attempt: the 6 s timeout expires before the 12 s backoff. UPI (India's instant payments)
- * must reply within 15 s (NPCI circular, April 2025); we assume 6 s for each of the two banks.
+ * Never retries: the call times out (6 s) before the first retry is due (12 s). UPI, India's instant payment system,
+ * must reply within 15 s (NPCI circular, April 2025); we assume 6 s per bank.
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
 /** Retries until the bank answers. This models reconciliation, which at real banks may take until the next day. */
@@ -98,7 +98,7 @@ export const TWO_PHASE = {
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/** Maximum rupees per offline sale, as set by the Reserve Bank of India (August 2023; 2,000 in total). */
+/** The Reserve Bank of India's limit per offline sale, in rupees (August 2023). Its limit on the total is Rs 2,000. */
 export const FLOOR_LIMIT = 500;
 
 /** A card terminal that approves small sales offline. The shop bears the loss if the bank later declines one. */

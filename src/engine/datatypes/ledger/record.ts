@@ -1,6 +1,6 @@
 /**
- * A wallet stored as a grow-only set of payments (Shapiro et al. 2011, section 3.3.1). Replicas merge by union, so
- * no payment is lost, but the balance can go negative, by as much as its limit allows.
+ * A wallet stored as a grow-only set of payments (Shapiro et al. 2011, section 3.3.1). Replicas merge by union, so no
+ * payment is lost, but concurrent payments can overdraw the wallet.
  */
 import type { Content, Json, OperationId, ReplicaId } from '../../model.ts';
 import { actionFieldsOf, sizeLimit, takenBy } from '../record.ts';
@@ -11,7 +11,7 @@ export interface LedgerEntry {
   /** Change to the balance in rupees; negative for a payment. */
   readonly amount: number;
   readonly by: ReplicaId;
-  /** The id of the entry that this one cancels. The cancellation holds even if it reaches a replica first. */
+  /** The id of the entry that this one cancels. The two entries may reach a replica in either order. */
   readonly undoes?: OperationId;
 }
 
@@ -97,8 +97,8 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Limits how far a balance can be overdrawn. A replica refuses a payment if the total of its own payments that some
- * other replica has not confirmed would exceed `limit`. A replicated log needs no limit.
+ * Bounds overdrafts: each replica may accept at most `limit` in payments that the other replicas have not all confirmed
+ * yet. The limit does not apply with a replicated log.
  */
 const within = (limit: number): Partial<Kind> => ({
   needsOthers: true,
@@ -132,7 +132,9 @@ function sharedOut(rights: Kind): Partial<Kind> {
   };
 }
 
-/** Creates the ledger data type. It uses the bounded counter `rights` when each replica may spend only its share. */
+/**
+ * Creates the ledger data type. `rights` is the bounded counter used to limit each replica to its share of the balance.
+ */
 export const ledgerWith = (rights: Kind): Kind => ({
   name: 'ledger',
   only: ['pay', 'add'],
@@ -146,7 +148,7 @@ export const ledgerWith = (rights: Kind): Kind => ({
   // Adapts the ledger to a key's settings. A spending `limit` applies only if replicas merge their ledgers.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // Empty `serves` (the actions that other services may call), since their debits would bypass the spending limit.
+    // Let other services call no actions (`serves`), since their debits would bypass the spending limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

@@ -2,7 +2,7 @@ import type { Micros } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
 import type { RequestedChange } from '../record.ts';
 
-/** Items whose add was acknowledged and that no remove can have deleted since. */
+/** The items that the set must contain: their add was acknowledged, and no remove could have followed it. */
 export function requiredItems(requests: readonly RequestedChange[]): ReadonlySet<string> {
   const removedAt = new Map<string, Micros>();
   for (const { change, outcome, to } of requests) {

@@ -10,7 +10,7 @@ import type { Counts, ChangeTag } from '../record.ts';
 export interface OrSet {
   /** The set's items in sorted order, each with the unique ids (tags) of its adds, sorted with `byTag`. */
   readonly items: readonly (readonly [item: string, tags: readonly ChangeTag[]])[];
-  /** Version vector: all of a replica's changes up to this count are included. */
+  /** A version vector: for each replica, how many of its changes this set has seen. */
   readonly heard: Counts;
 }
 

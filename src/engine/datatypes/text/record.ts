@@ -31,8 +31,8 @@ function written(
 }
 
 /**
- * Counts how often the string `textKind` was inserted. `letters` is in creation order, so an inserted string stays
- * contiguous even if later edits split it.
+ * Counts how often the string `textKind` was inserted. Later edits cannot split a match, because `letters` is in
+ * creation order.
  */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
@@ -41,8 +41,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts acknowledged characters that are missing from the text; deleted ones (tombstones) count as present. It counts
- * both per character and per inserted string and returns the larger, as either alone can overlook a loss.
+ * Counts acknowledged characters that the text has lost; deleted ones are not lost. Checks both single characters and
+ * whole inserted strings, since either check alone can miss a loss.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -88,8 +88,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // An edit's positions refer to the text as the client saw it, so list the ids of the characters in that text.
-    // Characters that last-writer-wins has since discarded are left out.
+    // Lists the character ids of the text that the client saw, since edit positions refer to that text. Omits
+    // characters that last-writer-wins has discarded.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

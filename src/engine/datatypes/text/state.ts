@@ -77,7 +77,7 @@ export const lastOf = (letters: TextCharacters, client: ClientId): ChangeTag | n
     .filter(({ by }) => by === client)
     .reduce<ChangeTag | null>((last, { tag }) => (last && last[1] > tag[1] ? last : tag), null);
 
-/** A new character id whose count exceeds all known counts (a Lamport clock). */
+/** Returns a new character id, with a Lamport timestamp higher than that of any known character. */
 export const nextTag = (letters: TextCharacters, replica: ReplicaId): ChangeTag => [
   replica,
   1 + letters.reduce((most, { tag: [, count] }) => Math.max(most, count), 0),

@@ -20,7 +20,7 @@ import { hintIdOf } from './hints.ts';
 import { apply, isOwner, supersedes } from './store.ts';
 import type { DynamoMessage, DynamoStep, DynamoVersion } from './types.ts';
 
-/** The interval is jittered by ±1/SPREAD, so that replicas do not all compare at once. */
+/** The anti-entropy interval varies randomly by ±1/SPREAD of its length, so that replicas do not all start at once. */
 const SPREAD = 4;
 
 export function armAntiEntropy({ config, out }: DynamoStep): void {
@@ -42,7 +42,10 @@ export function onAntiEntropyTimer(step: DynamoStep): void {
   armAntiEntropy(step);
 }
 
-/** Replies to a peer's Merkle nodes that differ from ours with their children or, for leaves, the stored versions. */
+/**
+ * Compares a peer's Merkle nodes with ours. For each mismatch, replies with the node's children or, at a leaf, its
+ * versions.
+ */
 export function onMerkle(
   step: DynamoStep,
   from: ReplicaId,

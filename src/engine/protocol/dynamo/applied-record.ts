@@ -8,7 +8,7 @@ import type { DynamoRecord, DynamoVersion } from './types.ts';
 type Applied = Extract<DynamoRecord, { kind: 'applied' }>;
 
 const CACHE_SIZE = 256;
-/** Caches the latest journal record of each client's writes. The records are immutable, so replicas share them. */
+/** For each client, the cached record of its latest write. Records are immutable, so sharing is safe. */
 const latest = new Array<Applied | undefined>(CACHE_SIZE);
 
 export function appliedRecord(version: DynamoVersion): Applied {

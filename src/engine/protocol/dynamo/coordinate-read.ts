@@ -133,7 +133,7 @@ function keepReading({ state, out }: DynamoStep, reading: Reading, complete: boo
   }
 }
 
-/** Repairs the owners that returned a stale version. Returns the remote ones still to acknowledge. */
+/** Runs read repair on the key's stale replicas. Returns the replicas that were sent a repair message. */
 function repairStale(
   step: DynamoStep,
   { answers, request }: Reading,
@@ -177,7 +177,7 @@ function conclude(
   if (age > step.config.darkAfter) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // Injected bug: timestamp the update with its request time, so it may be older than the version it read.
+  // Injected bug: use the request's time as the update's timestamp, which may be older than the version read.
   const late = step.config.bug === 'stamp-of-send-time' ? askedAt : null;
   const seen = newest.value;
   switch (op.f) {

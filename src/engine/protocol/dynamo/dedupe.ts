@@ -1,6 +1,6 @@
 /**
- * Deduplicates retries: a replica remembers each client's newest writes. A late, older write must not evict a newer
- * one, since clients retry only their latest. Simplification: a real store would give a retry a new timestamp.
+ * Deduplicates retries by remembering each client's newest writes, since a client retries only its latest.
+ * Simplification: a real store would give a retry a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';
@@ -12,9 +12,9 @@ const PER_CLIENT = 16;
 export class RecentWrites {
   /** For each client, its row in `heads` and `versions`. Rows are numbered in order of first appearance. */
   private rows = new Map<ClientId, number>();
-  /** For each client, `heads[2 * row]` is its highest write id and `heads[2 * row + 1]` its number of added writes. */
+  /** Two numbers per client: its highest write id at `2 * row`, and its write count at `2 * row + 1`. */
   private heads: number[] = [];
-  /** Each client's last `PER_CLIENT` versions, ordered by id. This flat array holds one ring buffer per client. */
+  /** One ring buffer per client, all in one flat array. Each holds the client's last `PER_CLIENT` writes in id order. */
   private versions: (DynamoVersion | undefined)[] = [];
 
   add(version: DynamoVersion): void {

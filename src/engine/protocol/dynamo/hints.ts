@@ -1,4 +1,7 @@
-/** A replica's hints for others (Dynamo §4.6). A partition leaves thousands, so inserts avoid scanning the list. */
+/**
+ * Stores a replica's hints for hinted handoff (Dynamo §4.6). A partition can create thousands, so inserts avoid a
+ * linear scan.
+ */
 import { clientOf } from '../../model.ts';
 import type { ClientId, ReplicaId, VersionId } from '../../model.ts';
 import { merges } from './crdt-versions.ts';
@@ -17,7 +20,7 @@ export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
  */
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
-/** Finds the stored hint for `owner` that this version replaces. CRDTs keep one hint per key, other data per write. */
+/** Finds the hint for `owner` that `version` would replace: one for the same write or, for a CRDT, the same key. */
 export function hintLike(
   hints: HintStore,
   owner: ReplicaId,

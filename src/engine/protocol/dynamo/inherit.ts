@@ -30,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal when its service switches to Dynamo: it stores the keys it owns and keeps hints for the
- * rest. Values converted by the switch are also hinted to their other owners, to spread quickly.
+ * Builds a replica's journal when its service switches to Dynamo. Keys that the replica owns are stored, and other keys
+ * become hints. Converted CRDT values are also hinted, so that they spread quickly.
  */
 export function inherit(
   self: ReplicaId,

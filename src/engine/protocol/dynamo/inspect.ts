@@ -44,7 +44,10 @@ export interface DynamoInspection extends ReplicaInspection {
     readonly storedAt: Micros;
   })[];
   readonly hintCount: number;
-  /** The Paxos acceptor states to display, limited to the highest ballots. `proposers` is limited to the oldest. */
+  /**
+   * Both Paxos lists are truncated for display: `acceptors` keeps the highest ballots, and `proposers` the oldest
+   * entries.
+   */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;
   readonly proposers: readonly InspectedProposer[];

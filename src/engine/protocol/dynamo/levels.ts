@@ -7,7 +7,7 @@ import type { ReplicaId } from '../../model.ts';
 
 export type ConsistencyLevel = LevelName | number;
 
-/** Requires `need` of the `of` replicas in `region` (null means any region). */
+/** A quorum within one region (null means any region): `need` replicas must respond, out of a total `of`. */
 export interface RegionQuorum {
   readonly region: string | null;
   readonly need: number;
@@ -54,7 +54,7 @@ export function requirement(
   }
 }
 
-/** For the first quorum in `required` that `replicas` do not satisfy, returns the counts it has and needs; else null. */
+/** Finds the first quorum in `required` that `replicas` fall short of and returns its counts. Null if all are met. */
 export function shortage(
   required: Requirement,
   replicas: readonly ReplicaId[],

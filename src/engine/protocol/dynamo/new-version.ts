@@ -9,7 +9,10 @@ import type { MergingVersion } from './crdt-versions.ts';
 import { stored } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
-/** Creates a version. `base` is the version read first; null for a blind write. `dated` overrides the timestamp. */
+/**
+ * Creates the version for a write. `base` is the version that the write read, or null for a blind write. `dated`
+ * overrides the timestamp.
+ */
 export function newVersion(
   step: DynamoStep,
   request: Request,
@@ -43,8 +46,8 @@ function changeContext(
 }
 
 /**
- * Applies an update to `read`, the version that the coordinator read. Returns the new version; or, if the update would
- * exceed a limit, that limit; or null if the update is declined.
+ * Applies an update to the version that the coordinator `read`, and returns the new version. Returns `Limited` if the
+ * update would exceed a limit, or null if it is declined.
  */
 export function changedVersion(
   step: DynamoStep,
@@ -82,9 +85,8 @@ export function mergingVersion(
 }
 
 /**
- * Returns a write's timestamp, higher than any that this coordinator gave before. By default it also exceeds every
- * timestamp held or read for the key, so the write wins despite clock skew. `bareClock` and client timestamps turn that
- * off.
+ * Returns an increasing timestamp for a write. Unless `bareClock` or client timestamps are on, it also exceeds every
+ * timestamp known here for the key, so that the write wins despite clock skew.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

@@ -16,7 +16,7 @@ export type PaxosNote =
   | (Attempt & { readonly kind: 'paxos-finishing'; readonly version: VersionId })
   /** The proposer found that an earlier Paxos attempt had already decided this operation. */
   | (Attempt & { readonly kind: 'paxos-recognised' })
-  /** The proposer sent its proposal. `read` is the version that it read beforehand and computed the proposal from. */
+  /** The proposer sent its proposal, which is based on the version `read`. */
   | (Attempt & {
       readonly kind: 'paxos-proposed';
       readonly read: VersionId;

@@ -18,8 +18,8 @@ export function findStaleReplicas(
 }
 
 /**
- * Sends `newest` to the `stale` replicas and returns those other than this replica. They acknowledge unless `operation`
- * is 0.
+ * Writes `newest` to the `stale` replicas and returns the remote ones. If `operation` is 0, they send no
+ * acknowledgement.
  */
 export function repair(
   step: DynamoStep,

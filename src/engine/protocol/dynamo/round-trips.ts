@@ -29,7 +29,7 @@ export function measureRoundTrip(
 ): void {
   let { roundTrip, spread } = state.ways[from]!;
   if (echo !== null && held > suspectAfter) {
-    // The peer has not heard from this replica for longer than the failure timeout, so rank it as the farthest.
+    // The peer has not heard from us within the failure timeout, so treat it as the farthest peer.
     roundTrip = FAR;
     spread = 0;
   } else if (echo !== null) {

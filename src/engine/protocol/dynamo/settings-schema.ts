@@ -37,8 +37,8 @@ export interface DynamoScenarioSettings {
    */
   bareClock?: boolean;
   /**
-   * Which replica coordinates. `any-replica` (default): the one the client asks, owner or not. `member`: an owner
-   * of the key; others forward. `outside`: like `any-replica`, but the hosts that clients ask store no data.
+   * Who coordinates a request. `any-replica` (default): the replica that the client contacts. `member`: one of the
+   * key's owners. `outside`: the contacted host, which stores no data.
    */
   coordinator?: 'member' | 'any-replica' | 'outside';
   /**
@@ -100,7 +100,7 @@ export const dynamoSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
 
-/** Rejects `age` and `darkAfter` unless every host stores every key, since staleness cannot be computed otherwise. */
+/** The staleness settings (`age`, `darkAfter`) work only if every host stores every key. Rejects them otherwise. */
 function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
   const { age, darkAfter, n, perRegion, coordinator } = settings as DynamoScenarioSettings;
   const boundSetting = age === true ? 'age' : darkAfter !== undefined && 'darkAfter';

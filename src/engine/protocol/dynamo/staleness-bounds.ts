@@ -1,9 +1,6 @@
 /**
- * Computes an upper bound on how stale a replica's data is. Each heartbeat tells its receiver the time up to which it
- * has all of the sender's writes; the data is as old as the earliest such time over all peers. Times are in the
- * receiver's clock (round-trips.ts), so clock skew cannot make a reply look fresher; only drift can. This requires that
- * every replica stores every key, never loses an acknowledged write, and itself tracks the delivery of the writes that
- * it created.
+ * Bounds a replica's staleness from heartbeats. Clock skew cannot break the bound, but drift can. Each replica must
+ * store every key, lose no acknowledged write, and track delivery of its own writes.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { supersedes } from './store.ts';
@@ -50,7 +47,10 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/** Returns a time, by `peer`'s clock, before which all of this replica's writes have reached `peer`; null if unknown. */
+/**
+ * Returns a time such that `peer` has received all of this replica's earlier writes. The time is on the peer's clock;
+ * null if unknown.
+ */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;
@@ -64,7 +64,10 @@ export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId):
   return since === NEVER ? null : sentAt + since - heardAt;
 }
 
-/** Records that this replica has every write that replica `from` made up to `upTo`. That time never decreases. */
+/**
+ * Records that this replica has all writes that replica `from` made up to time `upTo`. Ignores an earlier time than the
+ * one already recorded.
+ */
 export function recordUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
   state.upTo[from] = Math.max(state.upTo[from]!, upTo);
 }

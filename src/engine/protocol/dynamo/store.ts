@@ -160,7 +160,7 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
   }
 }
 
-/** Records a version's vector, id and timestamp. Returns true if its whole causal history was already known. */
+/** Records a version as seen. Returns true if this replica's version vector for the key already covered it. */
 function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const { key, vector } = version;
   const context = state.contexts.get(key) ?? NO_HISTORY;

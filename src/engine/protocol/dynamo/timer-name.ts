@@ -1,11 +1,11 @@
-/** The name of an operation's timeout timer. Names are cached, since formatting one costs more than using it. */
+/** Names the timer for an operation's timeout. The names are cached, because building the string is slow. */
 import { clientOf } from '../../model.ts';
 import type { OperationId } from '../../model.ts';
 
 type Name = `operation/${OperationId}`;
 
 const CACHE_SIZE = 256;
-/** Caches timer names (`names`) by operation id (`ids`). Each client uses the slot at its id modulo `CACHE_SIZE`. */
+/** Each client has a cache slot, which holds its latest operation id and that operation's timer name. */
 const ids = new Float64Array(CACHE_SIZE).fill(NaN);
 const names = new Array<Name>(CACHE_SIZE);
 

@@ -56,8 +56,8 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * Who assigns write timestamps. A `coordinator` uses its clock, but stays above every timestamp that it holds for the
-   * key. A `client` uses the raw clock (for simplicity, its replica's), and ties are broken by client.
+   * Who timestamps writes. A `coordinator` always picks a timestamp above those it holds for the key. A `client` uses
+   * its replica's clock unadjusted, and ties are broken by client.
    */
   readonly stamp: 'coordinator' | 'client';
   /** If true, a coordinator timestamps writes with its clock as is, like Cassandra, ignoring stored timestamps. */
@@ -70,7 +70,10 @@ export interface DynamoConfig {
   readonly outside: readonly ReplicaId[];
   /** If true, only replicas on a key's preference list coordinate; others forward the request. */
   readonly membersCoordinate: boolean;
-  /** Delay before a slow read asks one more replica, or a percentile of recent read latency. 0 means never. */
+  /**
+   * When a slow read asks one more replica: after a fixed delay, or at a percentile of recent read latency. 0 means
+   * never.
+   */
   readonly speculativeRetry: Micros | Percentile;
   /** `batch`: sync to disk before acknowledging. `periodic`: sync later. */
   readonly commitLog: 'batch' | 'periodic';
@@ -184,7 +187,10 @@ export type DynamoMessage =
   | { readonly kind: 'handoff'; readonly versions: readonly DynamoVersion[] }
   | { readonly kind: 'handoff-ack'; readonly ids: readonly number[] }
   | { readonly kind: 'merkle'; readonly depth: number; readonly nodes: readonly MerkleNode[] }
-  /** The sender's versions in these Merkle leaves. If `answer` is set, the receiver replies with its newer ones. */
+  /**
+   * The sender's versions of the keys in these Merkle leaves. If `answer` is set, the receiver sends back any newer
+   * versions.
+   */
   | {
       readonly kind: 'merkle-versions';
       readonly leaves: readonly number[];
@@ -224,7 +230,7 @@ export interface Declined {
   readonly reply: Reply;
 }
 
-/** A write's destination. `replica` receives it for `owner`, and is a fallback replica if the owner is unreachable. */
+/** A write's destination. `replica` is normally the key's `owner`, or a fallback if that owner is unreachable. */
 export interface Target {
   readonly replica: ReplicaId;
   readonly owner: ReplicaId;
@@ -237,11 +243,11 @@ export interface Placed {
   readonly unplaced: readonly ReplicaId[];
 }
 
-/** The replicas and quorums for a key, valid while the same replicas are believed alive. */
+/** A key's replicas and quorums. Valid until the set of replicas believed to be alive changes. */
 export interface Placement extends Placed {
   /** The live replicas that serve the key, nearest first. */
   readonly live: readonly ReplicaId[];
-  /** The quorums that the configured read and write consistency levels require among the replicas that own the key. */
+  /** The read and write quorums that the configured consistency levels require for this key. */
   readonly required: { readonly read: Requirement; readonly write: Requirement };
   /** For reads and for writes: the nearest live replicas that are just enough for a quorum. */
   readonly enough: { readonly read: readonly ReplicaId[]; readonly write: readonly ReplicaId[] };
@@ -293,8 +299,7 @@ export type Coordination =
 /** Round-trip measurements for one peer, from heartbeats. Immutable. */
 export interface PeerRoute {
   /**
-   * `sentAt` is when the peer sent its last heartbeat, by its own clock (null if none). `heardAt` is when it arrived,
-   * by this replica's clock.
+   * The peer's last heartbeat was sent at `sentAt` (peer's clock; null if none) and arrived at `heardAt` (local clock).
    */
   readonly sentAt: Micros | null;
   readonly heardAt: Micros;
@@ -346,7 +351,7 @@ export interface DynamoState {
   readonly ways: PeerRoute[];
   /** All peers in groups of equal distance, nearest first. */
   nearness: readonly (readonly ReplicaId[])[];
-  /** Caches the replicas that each key's requests go to, until the suspected peers or their distance order change. */
+  /** Cache of each key's target replicas. Cleared when a peer's suspected status or distance rank changes. */
   placements: Map<Key, Placement>;
   placedUnder: DynamoConfig;
   readonly readTimes: ReadTimes;

@@ -119,8 +119,7 @@ function threeReplicas(
   where: 'in all' | 'in each region',
 ): DynamoScenarioSettings | null {
   const { n, perRegion, age, darkAfter } = setup.settings as DynamoScenarioSettings;
-  // `age` and `darkAfter` bound a replica's staleness, which requires a replica on every host (see settings-schema.ts).
-  // So the key cannot be limited to three replicas.
+  // Bounded staleness (`age`, `darkAfter`) needs every host to store every key, not just three hosts.
   if (age === true || darkAfter !== undefined) return null;
   // Keep the scenario's own `n` or `perRegion`; the two are mutually exclusive.
   if (n !== undefined) return { n };

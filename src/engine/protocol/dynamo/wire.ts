@@ -59,7 +59,10 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
   return { kind: 'pass-back', id: message.request.id, reply };
 }
 
-/** True for a forwarded request or its reply. These are never duplicated, or one copy might fail and another apply. */
+/**
+ * True for messages that must not be duplicated: a forwarded request and its reply. Otherwise one copy could be refused
+ * while the other takes effect.
+ */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 

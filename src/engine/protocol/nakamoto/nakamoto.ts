@@ -58,10 +58,7 @@ export interface NakamotoState {
 interface Types {
   State: NakamotoState;
   Config: NakamotoConfig;
-  /**
-   * The blocks received in one message are journaled as one record. Replay after a restart then sees them in the same
-   * groups, and so chooses the same chain.
-   */
+  /** Blocks that arrive together are journaled as one record, so that replay after a restart chooses the same chain. */
   Record: { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] };
   Timer: NakamotoTimer;
   Message: NakamotoMessage;
@@ -281,7 +278,8 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // Chains rank equally, since each may become the longest. So a payment is lost only if no replica's chain has it.
+  // Any chain may become the longest, so all rank equally. A payment counts as lost only if it is in no replica's
+  // chain.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -304,7 +302,7 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop unaffordable payments after each record, or a later deposit could fund one that was already rejected.
+      // Drop unaffordable payments after each journal record, so that a later deposit cannot revive them.
       dropConflicts(state);
     }
     return state;

@@ -25,7 +25,7 @@ export interface PolicyConfig {
   readonly lateAfter: Micros;
   readonly peers: readonly ReplicaId[];
   readonly rules: readonly Rule[];
-  /** Interval between health checks; Infinity if no replica has a rule with a `silent` condition. */
+  /** Interval between health checks. Infinity if no policy rule tests for unresponsive peers (`silent`). */
   readonly healthCheckEvery: Micros;
   readonly watchesLate: boolean;
 }
@@ -33,7 +33,10 @@ export interface PolicyConfig {
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
-/** A third of the shortest `silentAfter`, so that a reachable replica is never mistaken for a silent one. */
+/**
+ * Health checks run three times within the shortest `silentAfter` timeout, so that a reachable replica never appears
+ * silent.
+ */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(
     ...activeRules(policy).map(({ when }) =>

@@ -1,7 +1,7 @@
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 
-/** The measurements from which a replica chose a rule of its adaptive policy. Those the policy ignores are absent. */
+/** The measurements that a replica used to choose a policy rule. Only those that the policy needs are set. */
 export interface Signals {
   readonly load?: number;
   readonly late?: number;

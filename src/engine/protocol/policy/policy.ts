@@ -84,7 +84,8 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // A leader's own takeover only changes the voters, so it needs no delay. `yields` lets a rival takeover win.
+  // This replica already leads, so the takeover only changes the voters and needs no delay. With `yields`, a concurrent
+  // takeover by another replica wins.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 

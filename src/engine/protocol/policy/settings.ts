@@ -38,8 +38,8 @@ export interface PolicyRule {
   /** When the rule becomes active, requests a membership change to these voters, like the `members` intervention. */
   members?: string[];
   /**
-   * If set, the replica forces a takeover when the rule becomes active: after `delay`, it is the leader without an
-   * election. The voters are then itself plus any `members`.
+   * If set, the replica makes itself leader without an election, `delay` after the rule becomes active. The new voters
+   * are this replica and any `members`.
    */
   takeover?: true;
   delay?: Micros;
@@ -58,7 +58,10 @@ export interface PolicySettings {
 }
 
 const optional = v.exactOptional;
-/** A duration in an adaptive policy: 30 ms to 60 s, to limit the number of timers, health checks and stored intervals. */
+/**
+ * A duration in an adaptive policy, from 30 ms to 60 s. The bounds limit the number of timers, health checks and stored
+ * intervals.
+ */
 const interval = micros(30_000, 60_000_000);
 const hosts = listSchema(id, LIMITS.hosts, 1);
 

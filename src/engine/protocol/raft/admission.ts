@@ -20,7 +20,7 @@ export interface AdmissionState {
 
 interface Guards {
   readonly breaker: BreakerSettings | undefined;
-  /** For each downstream service, by name, how many requests that need it are admitted per second. */
+  /** Rate limits in requests per second, keyed by the downstream service that the requests need. */
   readonly limits: Readonly<Record<string, number>> | undefined;
   /** True if an admitted operation may still get a reply or time out. */
   readonly isUnderWay: (operation: OperationId) => boolean;

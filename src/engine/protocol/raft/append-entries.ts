@@ -183,7 +183,7 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // With the whole log committed, no AppendEntries is due to carry the commit index, so broadcast it now.
+  // All entries are committed, so no further entry will carry the new commit index to the followers. Send it now.
   replicate(state, lead, context, serves);
   return true;
 }

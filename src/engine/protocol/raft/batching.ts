@@ -10,7 +10,7 @@ import type { RaftTypes } from './state.ts';
 /** Client id offset that keeps the operation ids of batch commands distinct from all others. */
 const BATCHES = 4 * CALLERS;
 
-/** Builds the request that applies a key's waiting changes as a batch. Its id derives from the oldest change, `first`. */
+/** Builds the request that applies a key's queued changes as one batch. `first` is the id of the oldest change. */
 function batchOf(key: Key, first: OperationId, at: Micros): Request {
   const client = clientOf(first) + BATCHES;
   const change = { kind: 'act', name: 'batch', fields: { at } } as const;

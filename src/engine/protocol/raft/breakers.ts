@@ -17,7 +17,7 @@ interface Breaker {
   readonly silences: number;
   /** When the next trial request is admitted; null if the breaker is closed. */
   readonly triesAt: Micros | null;
-  /** The trial request that the half-open breaker let through. Cleared when one of that request's calls times out. */
+  /** The id of the trial request admitted while half-open. Cleared if a call made for that request times out. */
   readonly trial?: OperationId;
 }
 /** Circuit breakers by service. A service has no entry if its last call got a reply. */
@@ -36,7 +36,10 @@ export function breakerStateOf(
   return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
 }
 
-/** Returns the breaker's stored state. It ignores the time, so a breaker stays `open` until it admits a trial request. */
+/**
+ * Returns the breaker's stored state. Unlike `breakerStateOf`, it still says `open` after the pause has ended, until a
+ * trial request is admitted.
+ */
 export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.triesAt === null) return 'closed';

@@ -39,7 +39,7 @@ interface CallingState extends RaftState, AdmissionState {
 const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
-/** True if the operation is being committed by this leader, or awaits a service call with a timeout (`patience`). */
+/** True if this leader is committing the operation, or if the operation awaits a service call that has a timeout. */
 function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
   return [...errands.values()].some(
@@ -90,8 +90,8 @@ function afterStep(
 }
 
 /**
- * Wraps `raft` so that it can call other services. `limits` is a rate limit per called service: how many client
- * requests that need that service are admitted per second.
+ * Wraps `raft` so that it can call other services. `limits` caps the client requests per second that may use each of
+ * those services.
  */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,

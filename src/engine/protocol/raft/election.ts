@@ -24,8 +24,8 @@ export function onElectionTimeout(state: RaftState, context: RaftContext): void 
 }
 
 /**
- * A non-voter campaigns only while its removal is uncommitted, since it may be needed to commit it (dissertation
- * 4.2.2, Figure 4.6).
+ * Voters may campaign. So may a removed voter until its removal commits, since it may be needed to commit that change
+ * (dissertation 4.2.2, Figure 4.6).
  */
 const mayCampaign = ({ self, configuration, commitIndex }: RaftState): boolean =>
   configuration.index > commitIndex || configuration.groups.some((group) => group.includes(self));
@@ -79,7 +79,7 @@ export function becomeLeader(
 ): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // A heartbeat round is identified by its send time, so `round`, `confirmed` and `acked` start at `now`, not 0.
+  // Heartbeat rounds are identified by their send time, so the fields that refer to a round start at `now`.
   const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),

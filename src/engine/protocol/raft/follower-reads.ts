@@ -1,4 +1,7 @@
-/** Follower reads (dissertation 6.4): the leader confirms a read index; the follower replies once it has applied it. */
+/**
+ * Follower reads (Raft dissertation 6.4). A follower gets a read index from the leader, applies its log up to that
+ * index, and then answers the read.
+ */
 import type { OperationId } from '../../model.ts';
 import { ownReply } from './roles.ts';
 import type { RaftContext, RaftState } from './state.ts';

@@ -9,8 +9,8 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * When Raft hands its data to another protocol, versions in its log use their term (at least 1) as timestamp. Versions
- * that never reached the log must rank lower, so this factor scales their timestamps below 1, losslessly.
+ * Scales timestamps to below 1, losslessly. At a mode switch, this makes versions that never reached the Raft log lose
+ * to logged versions, whose timestamp is their term (at least 1).
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
@@ -44,7 +44,8 @@ export function exportVersions(
   const taken = isJoining(state) ? (applied as Merging).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
-    // The stamp is the term and index of the entry that wrote it. If compacted, use the first remaining entry's term.
+    // Stamp each version with the term and index of the log entry that wrote it. If that entry was compacted, use the
+    // term of the first remaining entry.
     const seen = replaced.get(version.key) ?? null;
     const left = {
       ...version,

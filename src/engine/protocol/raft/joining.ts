@@ -29,7 +29,7 @@ export interface JoiningConfig extends RaftConfig {
 export interface JoiningState extends RaftState {
   readonly brings: readonly HeldVersion[];
   readonly since: Micros;
-  /** The term and time of this replica's last attempt to send its existing data to the leader after a switch to Raft. */
+  /** After a switch to Raft, each replica sends its data to the leader. This is the term and time of the last attempt. */
   told: { readonly term: number; readonly at: Micros };
   /** When this replica became leader; null if it is not the leader. */
   leadsSince: Micros | null;
@@ -129,8 +129,7 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Versions that this replica held before the switch to Raft (`brings`) are not in the Raft log until it has joined.
-    // Until then, report them as hints addressed to the replica itself.
+    // Until this replica's data from before the switch to Raft (`brings`) is committed, report it as hints for itself.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

@@ -52,8 +52,8 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // A freshness mark says that the log up to `commitIndex` was current at a given time. Issue a new one only if the
-  // receiver may get that much of the log now; a replica fed at intervals may have to wait.
+  // A mark tells a replica that the log up to `commitIndex` was current at a given time. Issue none while the replica
+  // is waiting for those entries in a later batch.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -82,7 +82,10 @@ export function createLocalReadsRaft(
   const isRecent = (state: AgedState, { after }: Request, now: Micros): boolean =>
     ageOf(state, now) <= maxAge && !(after && isBefore(positionOf(state), after));
 
-  /** Wraps `out` to add staleness data to replies and messages. `age` is the bound to report for a read. */
+  /**
+   * Wraps `out` so that replies and messages say how stale this replica may be. `age` is the staleness bound for a
+   * read.
+   */
   function effects(
     state: AgedState,
     now: Micros,
@@ -128,8 +131,8 @@ export function createLocalReadsRaft(
         const { request } = input;
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
-        // Refuse the read if so configured. Also refuse if the client has seen a later forced takeover (a higher epoch)
-        // than this replica, because then even the leader that this replica follows is stale.
+        // This replica is too stale, so refuse the read or pass it to the leader. Always refuse if the client has seen
+        // a newer epoch, because this replica's leader is then stale too.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

@@ -55,8 +55,8 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * If the leader is the only voter, it counts its heartbeat rounds as acknowledged, so it does not step down when
- * learners are silent. Single-replica services skip this, so that their saved runs replay unchanged.
+ * A leader that is the only voter confirms its own heartbeats, so silent learners cannot make it step down.
+ * Single-replica services skip this, to keep their saved runs replaying unchanged.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
@@ -94,7 +94,7 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Skip if `wanted` is older than the log's membership or is in effect. Keep it, as this leader may be stale.
+  // Skip a membership request that is outdated or already in effect. Do not clear it: this leader may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // A leader must commit an entry in its own term before changing voters (fixes the bug in dissertation 4.1).
   const ownTerm = termAt(state.log, commitIndex) === state.term;

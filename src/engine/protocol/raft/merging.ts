@@ -33,7 +33,7 @@ export interface MergeRequest extends Request {
 
 export interface Merging {
   readonly inner: object;
-  /** The replicas that have submitted their pre-switch versions. */
+  /** The replicas that have submitted the data they held before the switch to Raft. */
   brought: readonly ReplicaId[];
   open: boolean;
   /** Each key's newest version on any replica before the switch to Raft; for a CRDT, the merge of all its versions. */
@@ -51,8 +51,8 @@ export const isMerge = (request: Request): request is MergeRequest => 'merge' in
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
 /**
- * Wraps `machine` to start from the data that replicas held before the switch to Raft, once a majority of `voters` has
- * submitted it.
+ * Wraps `machine` so that it inherits the data from before the switch to Raft. It starts once a majority of `voters`
+ * have submitted their data.
  */
 export function createMerging<S extends object>(
   machine: StateMachine<S>,
@@ -94,8 +94,8 @@ export function createMerging<S extends object>(
   };
 
   /**
-   * After a switch to Raft, the voters' data from before the switch must be merged first. This builds the `failed`
-   * reply for a request that arrives earlier, saying how many voters' data has been gathered.
+   * Builds the refusal for a request that arrives after a switch to Raft but before the voters' old data is merged. It
+   * reports how many voters have sent their data.
    */
   const refusal = ({ brought }: Merging): Reply => {
     const have = voters.filter((id) => brought.includes(id)).length;

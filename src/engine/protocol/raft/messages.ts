@@ -52,7 +52,7 @@ export interface FreshnessMark {
   readonly index: number;
 }
 
-/** A Raft message plus its sender's epoch, which identifies the last forced takeover and is absent before any. */
+/** A Raft message. `epoch` identifies the last forced takeover known to the sender; absent if there was none. */
 export type RaftMessage = RaftPayload & { readonly epoch?: number };
 
 type RaftPayload =
@@ -73,13 +73,13 @@ type RaftPayload =
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** 0 for a real pre-vote. Otherwise the number of a probe, a pre-vote sent only to count the reachable peers. */
+      /** 0 for a real pre-vote. Any other value identifies a probe, which is sent only to count reachable peers. */
       readonly round: number;
       readonly serves: OperationId;
     }
   | {
       readonly kind: 'pre-vote-reply';
-      /** In a pre-vote reply: the term that the candidate asked for if granted, otherwise the voter's own term. */
+      /** The term that the candidate proposed, if the pre-vote is granted. Otherwise the voter's own term. */
       readonly term: number;
       readonly granted: boolean;
       readonly round: number;
@@ -109,7 +109,7 @@ type RaftPayload =
         /** First index of the conflicting term, or one past the end of the log. */
         readonly conflictIndex: number;
       };
-      /** True if the AppendEntries being answered carried entries, so this reply counts as replication, not heartbeat. */
+      /** True if this replies to an AppendEntries that carried entries; false if it replies to a heartbeat. */
       readonly copied: boolean;
       /** The sender's monotonic time, included if reads report a staleness bound (local-reads.ts). */
       readonly time?: Micros;
@@ -190,7 +190,7 @@ export type RaftNote =
   | { readonly kind: 'transfer'; readonly step: 'began' | 'aborted'; readonly to: ReplicaId }
   /** This replica forced a takeover: it committed its own log up to `index` and made `members` the voters. */
   | { readonly kind: 'took-over'; readonly index: number; readonly members: readonly ReplicaId[] }
-  /** This replica replaced its state with a snapshot that was taken after another replica's forced takeover. */
+  /** After another replica's forced takeover, this replica rejoined the cluster by installing a snapshot. */
   | { readonly kind: 'rejoined'; readonly from: ReplicaId; readonly index: number }
   | { readonly kind: 'committed'; readonly index: number }
   | {

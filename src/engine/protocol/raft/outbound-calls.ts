@@ -5,7 +5,7 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: Call;
-  /** The key whose state machine made this call to another service, such as a key that runs multi-step payments. */
+  /** The key whose state machine made this call. */
   readonly by: Key;
   readonly since: Micros;
   readonly attempts: number;
@@ -76,7 +76,8 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment's new stage makes the same call. Restart its backoff and timeout, but keep its attempt count.
+      // The payment moved to a stage that makes the same call. Reset the call's backoff and timeout, but not its
+      // attempt count.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -102,7 +103,7 @@ export function retryCallSoon(
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // Undo the increase of `pauses` made when the call was sent, because a refusal should not lengthen the backoff.
+  // A refusal should not lengthen the backoff, so undo the increment of `pauses` that `sendCall` made.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,

@@ -1,7 +1,6 @@
 /**
- * Wraps Raft so that requests wait for a leader, as in etcd. A request refused for lack of a leader is queued and
- * retried under the next one. A write that may already be logged is not resent, and its client waits until the
- * timeout. A request leaves the queue when its client gives up.
+ * Wraps Raft so that requests wait for a leader, as in etcd, until their client gives up. A write that may already be
+ * in the log is never resent, so its client times out.
  */
 import type {
   ClientId,

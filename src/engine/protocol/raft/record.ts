@@ -23,7 +23,10 @@ import type { RaftState, RaftTypes } from './state.ts';
 import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** The elections assumed when estimating Raft's convergence time. This many fail in a row only once in a million. */
+/**
+ * The number of elections allowed for when estimating Raft's convergence time. The chance that all of them fail is one
+ * in a million.
+ */
 const ELECTIONS = 8;
 
 const registersFor = ({ initial, kindOf, hosts }: ProtocolSetup, since: Micros) =>

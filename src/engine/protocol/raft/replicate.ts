@@ -140,7 +140,7 @@ function reachedIn(
     const reachable = countFrom(now - config.electionTimeoutMax, group, lead, ackedOf);
     need = Math.floor(reachable / 2) + 1;
   }
-  // Fast path: if no majority has got beyond `known`, the result is unchanged. That is the case after most replies.
+  // Fast path for most replies: no majority has advanced past `known`, so the result is unchanged.
   if (countFrom(known + 1, group, lead, valueOf) < need) return known;
   let best = known;
   for (const id of group) {
@@ -172,10 +172,10 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // The leader must step down `limit` after it sent the last acknowledged heartbeat (at time `round`). Counting from
-  // the acknowledgement instead would let network delay extend its leadership.
+  // The leader steps down if no majority responds within `limit`. Count from when the last acknowledged heartbeat was
+  // sent (`round`), so that network delay cannot extend its leadership.
   const limit = config.electionTimeoutMax;
-  // Cap the time until the leader steps down at `2 * limit`, so that a clock set back cannot prolong its leadership.
+  // Cap the timer at `2 * limit`, so that setting the clock back cannot delay the leader's step-down any further.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }

@@ -64,8 +64,8 @@ function hold(state: RaftState, context: RaftContext, request: Request): void {
 }
 
 /**
- * Sends pre-vote requests only to count how many members are reachable. It never starts an election: client requests
- * could trigger several elections at once, whereas randomized timers prevent split votes (§5.2).
+ * Counts the reachable members by sending pre-vote requests, without starting an election. Only randomized timers start
+ * elections, since client requests could cause split votes (§5.2).
  */
 function probePeers(state: RaftState, context: RaftContext, serves: OperationId): void {
   const round = state.asking.round + 1;

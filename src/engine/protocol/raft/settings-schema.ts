@@ -23,7 +23,7 @@ export interface RaftScenarioSettings {
   gather?: Micros; // Default: 100 ms.
   /** With `checkQuorum`, a replica that hears from its leader ignores vote requests and keeps its term. */
   stickyLeader?: boolean;
-  /** If true, a leader sends nothing, not even heartbeats, while an fsync has taken longer than a heartbeat. */
+  /** If true, a leader stops sending, even heartbeats, while an fsync lasts longer than the heartbeat interval. */
   diskStallsLeader?: boolean;
   /** How long a request waits for a leader, unless its client gives up first. 0 disables waiting. */
   requestTimeout?: Micros;
@@ -43,7 +43,7 @@ export interface RaftScenarioSettings {
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
   /** With local reads: if true, replies include an upper bound on their staleness. */
   age?: boolean;
-  /** With local reads: the maximum age of data from which a replica answers. Also turns on `age` (staleness reports). */
+  /** With local reads: the maximum staleness at which a replica still serves a read. Setting it also enables `age`. */
   maxAge?: Micros;
   /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
@@ -57,12 +57,12 @@ export interface RaftScenarioSettings {
   members?: string[];
   /** How voters are changed: all at once by joint consensus, or one at a time. */
   membership?: 'joint' | 'single-server';
-  /** Circuit breaker: after `after` timeouts in a row from a service, requests that need it are refused for `pause`. */
-  breaker?: { after: number; pause: Micros };
   /**
-   * Rate limits, keyed by the name of a service that this one calls: how many requests that need that service are
-   * admitted per second.
+   * Circuit breaker: once a service times out `after` times in a row, requests that need it are refused for the
+   * duration `pause`.
    */
+  breaker?: { after: number; pause: Micros };
+  /** Rate limits by downstream service name: the number of requests admitted per second that need that service. */
   limits?: Record<string, number>;
   /** For a bank: the debits and credits it accepts per second, beyond which it declines. Absent means unlimited. */
   capacity?: number;

@@ -14,7 +14,7 @@ export interface RaftSettings {
   electionTimeoutMin?: Micros;
   electionTimeoutMax?: Micros;
   heartbeat?: Micros;
-  /** Dissertation 9.6: ask for votes before incrementing the term. */
+  /** Enables Pre-Vote (dissertation 9.6): a replica checks that it could win before incrementing its term. */
   preVote?: boolean;
   /** Dissertation 6.2: a leader steps down after an election timeout without a majority. */
   checkQuorum?: boolean;
@@ -61,7 +61,10 @@ export interface RaftConfig {
   readonly gather: Micros;
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
-  /** How long a request waits for a leader. If 0, it is refused once the peers have been probed, after `gather`. */
+  /**
+   * How long a request waits for a leader. If 0, the replica only probes its peers for up to `gather`, then refuses the
+   * request.
+   */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
   readonly reads: Reads;

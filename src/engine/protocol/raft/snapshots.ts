@@ -16,7 +16,7 @@ import type { RaftContext, LeaderState, RaftState } from './state.ts';
 export const operationOf = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
-/** The operation id of each log entry up to `index`, in chunks that successive snapshots share. */
+/** Lists the operation ids of the log entries up to `index`. The list is chunked so that snapshots can share chunks. */
 export function operationsUpTo(
   { compacted, log }: RaftState,
   index: number,
@@ -137,7 +137,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Refuse a snapshot from an old term, or its sender, if since re-elected, could take this reply for a success.
+    // Explicitly refuse a snapshot from an old term. Otherwise a re-elected sender could mistake this reply for
+    // success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

@@ -36,7 +36,10 @@ export interface ReplicationProgress {
   probing: boolean;
   /** The newest heartbeat round that this follower has acknowledged. */
   acked: Round;
-  /** Set for a learner that gets the log in batches. It may be sent entries up to index `upTo` until time `nextAt`. */
+  /**
+   * Set if this is a learner that gets the log in batches. The current batch ends at index `upTo`, and the next is due
+   * at `nextAt`.
+   */
   pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
 }
 
@@ -99,7 +102,7 @@ export interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */
   readonly readIndex?: number;
-  /** Set during a leadership transfer: the replica keeps waiting for the old leader's answer after the leader changes. */
+  /** Set during a leadership transfer, so that the replica still awaits the old leader's reply after the handover. */
   readonly outlastsLeader?: true;
 }
 
@@ -155,7 +158,7 @@ export interface RaftTypes {
 
 /** Hooks for rarely needed Raft features (extension.ts), which are lazy-loaded. */
 export interface Extension {
-  /** Returns the effect sink (`out`) for Raft to use while it handles `input`, possibly wrapped. */
+  /** Lets the extension wrap the effect sink (`out`) that Raft uses while handling `input`. */
   out(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
   /** Returns true if the extension has handled the input, so core Raft must skip it. */
   handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;

@@ -1,8 +1,6 @@
 /**
- * Forced takeover, which is not part of Raft: one replica declares its whole log committed and names new voters
- * without asking the old ones, like PostgreSQL's `promote` or etcd's `--force-new-cluster`. This starts a new epoch,
- * inside which Raft's rules hold again. Messages do not cross epochs. A replica that meets a later epoch replaces its
- * state with a snapshot of it, and so rolls back what only its own epoch had.
+ * Forced takeover (not part of Raft), like etcd's `--force-new-cluster`: one replica commits its whole log and names
+ * new voters, starting a new epoch. Replicas roll back writes that this epoch lacks.
  */
 import type { Branches, Input, Out, ReplicaId } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
@@ -47,15 +45,12 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
   loseLeader(state, context);
 }
 
-/**
- * The maximum number of times in one run that a current leader can force a change of the voting members. Each takeover
- * reserves this many epochs for such changes.
- */
+/** How many epochs each takeover reserves. The leader uses one each time it forces a change of voters. */
 const CONTINUATIONS = 2 ** 20;
 
 /**
- * The epoch for a new forced takeover of leadership. It packs three numbers, most significant first: the count of
- * takeovers, the count of voter changes that a leader has forced since (`yields`), and the replica id to break ties.
+ * Returns the epoch for a forced takeover. Epochs are ordered by the number of takeovers, then by the number of forced
+ * membership changes since the last takeover, then by replica id.
  */
 function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: Takeover): number {
   const known = Math.floor(Math.max(epoch, after) / members.length);
@@ -63,7 +58,10 @@ function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: T
   return next * members.length + self;
 }
 
-/** Performs a forced takeover. If the replica already leads and there is no delay, it stays leader. */
+/**
+ * Forces this replica to become leader after `delay`. If it already leads and `delay` is 0, it does not step down
+ * first.
+ */
 export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
   const { members, delay, order = nextOrder(state) } = takeover;
   const { log } = state;
@@ -79,13 +77,13 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
     order: Math.max(order, state.configuration.order),
   } as const;
   appendEntry(log, entry);
-  // Persist the entry first: applying the log answers the waiting writes, and those replies must wait for the sync.
+  // Persist the entry before applying the log, so that replies to pending writes wait for the disk sync.
   out.persist({ kind: 'entries', from: lastIndex(log), entries: [entry] });
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` replaces the state machine, so put the original object back afterwards. It holds the list of keys changed
-  // in this step, which has not been read yet.
+  // `install` replaces the state machine, so restore the original afterwards. Its list of the keys changed in this step
+  // is still needed.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
@@ -126,7 +124,7 @@ function join(
   resetElectionTimer(context);
 }
 
-/** After a forced takeover, sends a snapshot to a replica that missed it, at most once per heartbeat. */
+/** Sends a snapshot to a replica that missed a forced takeover. Sends at most one per heartbeat. */
 function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   const { config, now, out } = context;
   if (state.opening || now - (state.invitedAt[to] ?? -Infinity) < config.heartbeat) return;
@@ -137,7 +135,10 @@ function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   out.send(to, { ...snapshotMessage(state, context, snapshot, 0), invitation: true });
 }
 
-/** Handles a message from another epoch (each forced takeover starts one). Returns false to leave it to ordinary Raft. */
+/**
+ * Handles messages from other epochs; each forced takeover starts a new epoch. Returns false if ordinary Raft should
+ * process the message.
+ */
 export function crossesEpochs(
   state: RaftState,
   context: RaftContext,
@@ -151,8 +152,8 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // Returning true hides the message from Raft. Do so for a snapshot that invites this replica into a takeover epoch:
-    // its sender may not be the leader, and Raft would take it for one.
+    // Return true to hide an invitation (a snapshot that announces a takeover epoch) from Raft. Raft would treat its
+    // sender as the leader, which may be wrong.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;

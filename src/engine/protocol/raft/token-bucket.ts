@@ -1,4 +1,4 @@
-/** A token bucket for one second's worth of tokens, stored as the time at which it is full again (GCRA, ITU-T I.371). */
+/** A token-bucket rate limiter that allows a burst of one second's worth of tokens (GCRA, ITU-T I.371). */
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 

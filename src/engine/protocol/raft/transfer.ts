@@ -1,6 +1,6 @@
 /**
- * Leadership transfer (dissertation 3.10): the leader stops accepting requests, updates the target's log, and sends it
- * TimeoutNow. It then steps down at once, because voters will elect the target even while the leader's lease is valid.
+ * Leadership transfer (dissertation 3.10). The leader stops accepting requests, brings the target up to date and sends
+ * TimeoutNow. It steps down at once, since the election ignores its lease.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
@@ -81,7 +81,7 @@ export function advanceTransfer(state: RaftState, context: RaftContext): void {
 export const isDraining = ({ role }: RaftState): boolean =>
   role.kind === 'leader' && role.transfer?.phase === 'draining';
 
-/** Holds a client's request for the next leader, for as long as the transfer and one election may take. */
+/** Holds a client's request for the next leader. Waits long enough for the transfer and one election. */
 export function holdForSuccessor(
   { held }: RaftState,
   { config, now, out }: RaftContext,

@@ -1,7 +1,7 @@
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
 import type { RaftMessage } from './messages.ts';
 
-// Modelled sizes of an RPC with its headers, and of one small wallet entry.
+// Modelled sizes in bytes: an RPC with its headers, and one small log entry.
 const MESSAGE_BYTES = 96;
 const ENTRY_BYTES = 64;
 const NO_VERSIONS: readonly VersionId[] = [];
@@ -37,7 +37,9 @@ export function messageClass(message: RaftMessage): MessageClass {
   }
 }
 
-/** A message's processing time. Heartbeats and votes skip the host's queue, or load alone would depose leaders. */
+/**
+ * A message's processing time. Heartbeats and votes skip the host's queue, so that load alone cannot trigger elections.
+ */
 export function serviceMicros(message: RaftMessage, unit: Micros): Micros {
   const kind = messageClass(message);
   return kind === 'beat' || kind === 'vote' ? 0 : unit;

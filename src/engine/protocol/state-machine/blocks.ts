@@ -120,8 +120,8 @@ export function checkWalletsOnly(
 }
 
 /**
- * The written wallet versions to hand to the next protocol at a mode switch. Their timestamps are replaced with very
- * early ones, so that any write made after the switch wins over them.
+ * The versions to pass to the next protocol at a mode switch, excluding initial values. They get very early timestamps,
+ * so that any write after the switch wins.
  */
 export const writtenVersions = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
   versions

@@ -15,7 +15,10 @@ export interface Pending extends Reply {
 }
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
-/** Returns `reply` with the outcome of operation `id`, found in the key's state that it carries. Null if none yet. */
+/**
+ * Looks up the outcome of operation `id` in the state that `reply` carries, and returns `reply` with that outcome. Null
+ * if no outcome is recorded yet.
+ */
 export function recordedReply(
   kindOf: KindOf,
   reply: Reply,

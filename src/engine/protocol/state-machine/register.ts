@@ -57,15 +57,12 @@ function outcomeOf(
   return content;
 }
 
-/**
- * An upper bound on Raft term numbers. `writerOf` multiplies a time by it, which leaves room for a leader to add its
- * term and still get a unique safe integer.
- */
+/** Upper bound on Raft terms. `writerOf` spaces its ids this far apart, so that adding a term keeps them unique. */
 const TERMS = 2 ** 16;
 
 /**
- * CRDT changes need an author's replica id. Returns an id for changes made through a Raft log that began at `since`,
- * distinct from the `copies` real ids. Each leader adds its term to it.
+ * The base author id for CRDT changes made through a Raft log started at `since`. Each leader adds its term to this id.
+ * It never equals a real replica id, as those are below `copies`.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
@@ -148,8 +145,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // True for a call from another service, which the data type deduplicates itself. Raft's client sessions cannot
-    // deduplicate such calls, because they arrive out of order.
+    // Calls between services arrive out of order, so Raft's client sessions cannot deduplicate them. The data type does
+    // that instead.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

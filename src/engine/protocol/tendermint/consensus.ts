@@ -203,7 +203,10 @@ const uponLaterRound: Rule = (state, out) => {
   return later !== undefined && startRound(state, later.round, out);
 };
 
-/** The paper lets the rules fire in any order. Those that set timeouts go last, so no finished phase gets a timeout. */
+/**
+ * The paper allows any order. The rules that start timeouts come last, so that no timeout is started for a phase that
+ * can already finish.
+ */
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,
   uponWork,
@@ -217,9 +220,8 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Keeps only the messages that peers need to catch up: the current and adjacent rounds, the valid block's round, and
- * each sender's latest round. Old precommits can go: a block that they decide is locked, so a later round decides it
- * too.
+ * Keeps only what peers need to catch up: the current and adjacent rounds, the valid block's round, and each sender's
+ * latest round. Dropping old precommits is safe, because a decided block stays locked.
  */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
@@ -264,8 +266,8 @@ export function logMessage(state: TendermintState, message: Signed): void {
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
   for (const message of log) {
     logMessage(state, message);
-    // Check for a decision even if this message was a duplicate. Precommits for this height may have been stored before
-    // the replica reached it, and so never have been acted on.
+    // Check for a decision even after a duplicate message: precommits that arrived before the replica reached this
+    // height were stored but not acted on.
     if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
   }
 }

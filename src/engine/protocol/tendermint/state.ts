@@ -24,7 +24,7 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /** The replicas that behave in a Byzantine way. Correct replicas do not use this list to identify faulty peers. */
+  /** The Byzantine replicas. A correct replica never uses this list to learn which of its peers are faulty. */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
   /** Seed for the `random` equivocation strategy. */

@@ -113,7 +113,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('first-answer-wins', 'quorum-reads-are-fresh', QUORUMS),
   dynamo('time-out-called-refusal', 'refused-had-no-effect', {
-    // The write timeout is shorter than the client's deadline, so clients are still waiting when it is reported.
+    // Keep the write timeout below the client's deadline, so that the client is still waiting when the write times out.
     dynamo: { writeTimeout: SECOND / 5 },
     weather: { loss: 20, cut: 30 },
     retries: 0,

@@ -54,7 +54,7 @@ function refusedHadNoEffect({ simulation }: SwarmObservation): boolean {
   });
 }
 
-/** True if no read invoked after an update completed returns the version that the update replaced. */
+/** True if, once an update has completed, later reads never return the version that it replaced. */
 function replacedWhatTheySaw({ simulation }: SwarmObservation): boolean {
   const replacedAt = new Map<string, number>();
   const named = (key: Key, version: VersionId): string => `${key}/${version}`;
@@ -101,7 +101,7 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
     }
-    // A retry can give a version several timestamps. Use the newest, so that the read does not seem to go back.
+    // Retries can give one version several timestamps. Use the newest, to avoid wrongly reporting a non-monotonic read.
     const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
     return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
   });
@@ -144,7 +144,7 @@ function quorumsOf({ service, scenario }: SwarmConditions) {
   return { owners, writes: asked(config.write), reads: asked(config.read) };
 }
 
-/** True if every quorum of the `first` kind shares one of the key's owners with every quorum of the `second` kind. */
+/** True if every `first` quorum overlaps every `second` quorum. Always false for sloppy quorums. */
 function quorumsIntersect(
   conditions: SwarmConditions,
   first: 'reads' | 'writes',
@@ -221,7 +221,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: neverWentBack,
   }),
   safety('changes-replace-what-they-saw', {
-    // This holds even under clock skew, since a coordinator gives a write a higher timestamp than the version read.
+    // This holds even under clock skew, since the coordinator timestamps each write later than the version that it
+    // read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
@@ -242,7 +243,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Applies only if retries are deduplicated: by Paxos, or by always reaching one coordinator with no crashes.
+    // Retries are deduplicated only under Paxos, or if they always reach the same coordinator and no host crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

@@ -4,7 +4,9 @@ import type { ClientSettings, Scenario } from '../../scenario/types.ts';
 import type { Dice } from '../dice.ts';
 
 const MS = 1000;
-/** The clients' deadline: long enough to lose a Paxos round to each other client in turn on the slowest network. */
+/**
+ * The clients' deadline. Even on the slowest network, a client has time to lose one Paxos round to every other client.
+ */
 const PATIENCE: Micros = 4500 * MS;
 /** An initial balance low enough that some payments are declined. */
 const LOW_BALANCE = 60;
@@ -30,7 +32,10 @@ function withRemoteRegion(scenario: Scenario): Scenario {
   };
 }
 
-/** Makes clients contend for a few keys until `repairedAt`. From `recoveredAt`, long-deadline clients check liveness. */
+/**
+ * Makes the clients contend for a few keys until `repairedAt`. Also adds clients with long deadlines, which start at
+ * `recoveredAt` to check liveness.
+ */
 export function withContention(
   scenario: Scenario,
   dice: Dice,
@@ -41,7 +46,8 @@ export function withContention(
   const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
   const isPoor = dice.chance(30);
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
-    // With low balances, one client deposits, so that a declined payment that a bug reruns can succeed and be caught.
+    // When balances are low, one client makes deposits. This exposes bugs that rerun a declined payment, because the
+    // rerun can then succeed.
     const deposits = isPoor && index === 0 && client.workload!.blind !== true;
     const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
     const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };

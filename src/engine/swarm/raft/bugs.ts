@@ -82,7 +82,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     retries: 3,
   }),
   raft('lease-with-drifting-clock', 'linearizable', {
-    // With a slow leader clock and fast follower clocks, 2 s lasts 2.9 s on the leader but 1.5 s on the followers.
+    // The leader's clock runs slow and the followers' clocks run fast, so a 2 s timer really takes 2.9 s on the leader
+    // and 1.5 s on a follower.
     raft: {
       reads: 'lease',
       driftBound: 300_000,

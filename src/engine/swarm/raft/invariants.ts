@@ -117,7 +117,7 @@ export class RaftInvariants {
     return log.length !== state.log.length || entryAt(log, last) !== entryAt(state.log, last);
   }
 
-  /** First index that differs from the previous log. Skips the compacted prefix, which is committed. */
+  /** The first index at which `log` differs from `before`. Compacted entries are committed, so they are skipped. */
   private firstTouched({ log }: RaftState, before: Log): number {
     const first = Math.max(log.first, before.first);
     let index = Math.max(first, Math.min(before.length, log.length));

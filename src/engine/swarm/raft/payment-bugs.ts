@@ -36,7 +36,7 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
   payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // This bug needs pauses: a call must wait at a paused host while the call that cancels it goes via another host.
+    // Pauses expose this bug: a call is held at a paused host, so its cancellation overtakes it through another host.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

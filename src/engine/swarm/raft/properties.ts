@@ -55,8 +55,8 @@ function appliedOnce(
 }
 
 /**
- * The voters named by the scenario's last membership request. Null if an earlier request might win instead, because a
- * replica was down or paused at the time, or a crash or leadership transfer came later.
+ * The voters in the scenario's last membership request. Null if that request may not take effect: a host was down or
+ * paused when it was made, or a crash or leadership transfer followed.
  */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();

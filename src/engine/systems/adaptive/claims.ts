@@ -6,7 +6,10 @@ import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
 import { CLOSING, FROM_DELHI, LONG_CABLES, PEAK, REGULARS, SHOPPERS, policy } from './scenario.ts';
 
-/** When faults start: after the adaptive policy has observed for a second, and between two of its evaluations. */
+/**
+ * When faults start. This gives the adaptive policy a second of normal traffic, and falls between two of its
+ * evaluations.
+ */
 export const FAULT = ms(1500);
 const [ONE_WAY_ENDS, HALF_MINUTE] = [ms(10_000), ms(30_000)];
 
@@ -121,13 +124,13 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // The policy keeps half of the clients at QUORUM, so it has 50 to 200 fewer stale reads than level ONE.
+  // The policy keeps half of the clients at QUORUM, which gives 50 to 200 fewer stale reads than using ONE for all.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // One replica's policy rule changes in 30 s: up to 30 with no hold time, at most 4 if each rule is held for 10 s.
+  // In 30 s, a replica changes its active rule up to 30 times, but at most 4 times if it must keep each rule for 10 s.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
@@ -148,7 +151,8 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // Most seeds give one double spend. A few give 0: one payment queues long enough to see the other and is declined.
+  // Most seeds give one double spend. A few give none, because one payment is delayed until it sees the other, and is
+  // declined.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

@@ -76,7 +76,7 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/** Builds an expected result (`Claim`) from each row's metric and allowed range, measured at `at` seconds. */
+/** Builds one `Claim` per row: the row's metric must be within its range at `at` seconds. */
 const about = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
@@ -113,7 +113,8 @@ export const CLAIMS: Claim[] = [
     ['second-confirmed', [400, 450]],
     ['split-brain', [16_800, 17_500]],
   ),
-  // The isolated primary stays available under async replication, but is down for all 10 s under majority quorums.
+  // The isolated primary stays available with async replication. With majority quorums, it is unavailable for the full
+  // 10 s.
   ...about('partition', 'async', 34, ['rto-mumbai', 0]),
   ...about('partition', 'majority', 20, ['rto-mumbai', [9800, 10_050]]),
   // Synchronous replication prevents split brain: an isolated primary acknowledges no writes and steps down.

@@ -62,7 +62,7 @@ export const CLAIMS = [
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),
-  // Count double charges at 59 s, just before the scripted operator intervenes in payments.
+  // Count double charges at minute 59 of the sale, just before the payment service switches to AP.
   on('story', 'new-id', 59)('charged-twice', [10, ANY]),
   on('story', 'remedies', 70)('charged-twice', 0),
   // With stock in a CRDT counter, no sale is lost, but stock goes negative: cities sell items just sold elsewhere.

@@ -48,8 +48,8 @@ export const READINGS = {
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
 /**
- * Shorthands for which of Mumbai and Delhi can still serve their clients. For each consistency level, `ANSWERED` lists
- * one of these per entry of `PARTITIONS`.
+ * Shorthands for the cities that can still serve their clients. `ANSWERED` gives these cities for each consistency
+ * level, in the order of `PARTITIONS`.
  */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];

@@ -76,8 +76,8 @@ export const CLAIMS = [
   clock('clock-back', 'back', [100, 175]),
   clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
   clock('clock-leap', 'leap', [415, 490]),
-  // With logical clocks, a delivery rider's old position replaces a newer one only until the next write. So the rider
-  // appears to jump backwards in only about 70% of runs.
+  // With logical clocks, a delivery rider's outdated position is shown only until the next write. So a reader sees the
+  // rider jump backwards in only about 70% of runs.
   logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
   logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
   sequence('sequence-back', 'all-back', 0, soonAfter),
@@ -87,7 +87,7 @@ export const CLAIMS = [
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // Clock skew freezes the rider's shown position for 60 or 65 s. The range is wider, as it is read only every 3 s.
+  // Clock skew freezes the rider's displayed position for 60 or 65 s. The range allows for reads being 3 s apart.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),

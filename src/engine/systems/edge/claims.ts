@@ -48,7 +48,10 @@ const share = (filter: Filter): NamedReading => ({
   unit: 'share',
 });
 
-/** The measured part of the partition: after replicas detect the cut, and before requests could outlast the partition. */
+/**
+ * The time window to measure. It starts once replicas have detected the partition, and ends early enough that requests
+ * finish before the heal.
+ */
 const inCut = { from: CUT + ms(500), to: HEAL - ms(800) };
 const atEdge = { site: 'ahmedabad', ...inCut };
 const inRegion = { site: ['ahmedabad', 'goa'], ...inCut };
@@ -117,14 +120,14 @@ const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
 /**
- * Expected share of reads that a cut-off replica answers under a 5 s staleness limit: it answers for about 4 s of the
- * 38.7 s measured. Gives the range for one run and for the mean.
+ * The expected share of reads that a cut-off replica answers, per run and on average. With a 5 s staleness limit, it
+ * answers for about 4 s of the 38.7 s measured.
  */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
 export const CLAIMS = [
-  // A payment is expected to take a 14.2 ms round trip to the leader plus 2.4 ms to commit. Reaching a leader in
-  // another region (`exact-far-median`) adds 26 to 31 ms each way.
+  // A payment should take a 14.2 ms round trip to the leader, plus 2.4 ms to commit. If the leader is in another
+  // region, add 26 to 31 ms each way.
   edgeOff('pay-median', [14, 22]),
   edgeOff('exact-near-median', [14, 22]),
   edgeOff('exact-far-median', [60, 90]),

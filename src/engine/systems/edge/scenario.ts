@@ -11,7 +11,10 @@ const REGIONS = [
   { id: 'delhi', lon: 77.209, lat: 28.6139, toCloud: 17 },
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716, toCloud: 12 },
 ];
-/** The edge sites. Their clients read the wallets of two sites: `near` in the same region, and `far` in another. */
+/**
+ * The edge sites. A site's clients read wallets at `near`, a site in the same region (possibly itself), and at `far`, a
+ * site in another region.
+ */
 const EDGES = [
   { id: 'ahmedabad', lon: 72.5714, lat: 23.0225, home: 'mumbai', near: 'goa', far: 'lucknow' },
   { id: 'goa', lon: 73.8278, lat: 15.4909, home: 'mumbai', near: 'ahmedabad', far: 'chennai' },

@@ -24,7 +24,8 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // Each `price` is an assumed cost in rupees: a cancelled order for `oversold`, a 5% margin for `sales-missed`.
+  // `price` is the assumed cost per item in rupees: a cancelled order (`oversold`) or a lost 5% margin
+  // (`sales-missed`).
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],

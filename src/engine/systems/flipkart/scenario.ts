@@ -1,6 +1,6 @@
 /**
- * A shop's sale day, with a mode for each service: a simplified model inspired by what Flipkart's engineers have
- * published, not affiliated. Each city's checkout runs a saga over the stock, the payment and the orders.
+ * A shop's sale day, where each service has its own consistency mode and each city's checkout runs a saga. A simplified
+ * model inspired by Flipkart's publications; not affiliated with Flipkart.
  */
 import type { FlowTable } from '../../datatypes/flow/table.ts';
 import { SECOND } from '../../model.ts';
@@ -127,7 +127,7 @@ const keysAt = (city: string): string[] =>
     ({ key, workload }) => key ?? workload!.keys[0]!,
   );
 
-/** Initial balances. Client Meera and three buyers per city have too little to buy the item on sale. */
+/** Initial balances. Meera and three other buyers per city have no money, so they cannot buy the item on sale. */
 const BALANCES = CITIES.flatMap((city) =>
   keysAt(city)
     .filter((key) => !key.startsWith(ON_DELIVERY))

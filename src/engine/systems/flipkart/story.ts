@@ -7,7 +7,7 @@ const cut = { kind: 'cut', fibres: HYDERABAD_OFF } as const;
 const repair = { kind: 'repair' } as const;
 const underAp = step(0, { kind: 'mode', mode: 'ap' });
 
-/** A demo of the sale in which Hyderabad is cut off until its last buyer has had a reply. */
+/** Builds a demo of the sale. Hyderabad stays partitioned until all its buyers have had a reply. */
 const sale = (id: string, ...first: TryStep[]) => ({
   id,
   from: CUT.from,

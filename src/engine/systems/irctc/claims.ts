@@ -46,7 +46,7 @@ export const READINGS = {
   'last-berth': { measure: 'completionTime', since: TEN_O_CLOCK, outcome: 'ok', unit: 'ms' },
 } as const satisfies Readings;
 
-/** The measurement time: after the last retry of any client that was not cut off, but before the heal. */
+/** When results are measured: just before the partition heals. By then, all connected clients have finished retrying. */
 export const SETTLED = REPAIR - 1;
 
 type Expected = Range | number;
@@ -63,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // Without a partition, all 240 clients get a reply, and no train berth is booked without its buyer being told.
+    // Without a partition, all 240 clients get a reply, so every booked berth is confirmed to its buyer.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];

@@ -74,7 +74,7 @@ const ASK_OWN_CENTRE = OTHERS.flatMap((city) => everybody(city, 'host', `${city.
 
 const MUMBAI_CABLES = ['mumbai-delhi', 'mumbai-chennai'];
 
-/** Settings that cut Mumbai off from just before booking opens until `REPAIR`. */
+/** Settings that isolate Mumbai. The partition starts just before booking opens and heals at `REPAIR`. */
 export const CUT_MUMBAI: Setting[] = [
   { path: 'timeline.cut.off', value: false },
   { path: 'timeline.repair.off', value: false },

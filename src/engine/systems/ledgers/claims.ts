@@ -28,7 +28,7 @@ const answered = (filter: Filter = {}): Reading => ({
   ],
 });
 const count = (reading: Reading) => ({ ...reading, unit: 'count' }) as const;
-/** A metric that is 1 if the count `reading` is above 0, else 0. Its mean is the share of runs with such an event. */
+/** A metric that is 1 if `reading` is above 0, else 0. Its mean is the share of runs with a non-zero count. */
 const ifAny = (reading: Reading) => ({ op: 'min', of: [1, reading], unit: 'share' }) as const;
 
 const undone = { measure: 'lostWrites', cause: 'rollback' } as const;
@@ -116,7 +116,8 @@ export const CLAIMS = [
   chain('chain-twice', 'all-paid-twice', [0, 1], { mean: [0.85, 1] }),
   chain('chain-undone', 'undone-less-twice', 0),
   chain('chain-converges', 'diverged', 0),
-  // Healing discards the shorter of two forks with Poisson lengths (means 12.9 and 17.1): about 12 blocks on average.
+  // The heal discards the shorter fork, about 12 blocks on average. The two forks' lengths are Poisson distributed,
+  // with means 12.9 and 17.1.
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
   on('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),

@@ -38,8 +38,8 @@ const ALL = CITIES.length;
 export const CLAIMS = [
   // Every like is answered: the round trip to the local replica takes 2 ms, and the deadline is 250 ms.
   merged('likes-answered', 'likes-availability', 1),
-  // During the partition, each city misses the likes made by the 40 fans in the other cities. Each fan likes every 0.4
-  // s for 30 s, which makes 3,000 likes (standard deviation 8).
+  // During the partition, each city misses about 3,000 likes (standard deviation 8): 40 fans in other cities each add a
+  // like every 0.4 s for 30 s.
   merged('likes-apart', 'likes-missing', [2950, 3050], { at: CUT.to - 1 }),
   // The replicas converge 30 to 2,500 ms after the partition heals: hinted handoff starts at the first heartbeat
   // received, and anti-entropy takes at most 2 s more.
@@ -60,6 +60,6 @@ export const CLAIMS = [
   // Each city sells the full stock of seats to its own buyers, so the merged counter goes negative.
   merged('seats-left', 'seats-left', SEATS - ALL * SEATS),
   escrow('seats-shared-sold', 'seats-sold', SEATS),
-  // With escrow, each of the `ALL` cities sells only its share, so buyers in one city get just `SEATS / ALL` seats.
+  // With escrow, each city can sell only its own share, so buyers in a single city get just that many seats.
   oneCity('seats-one-city', 'seats-sold', SEATS / ALL),
 ];

@@ -48,7 +48,7 @@ const typed = (
     ),
   );
 
-/** When client Lata reads and then rewrites the list, after the partition has healed. */
+/** The time, after the partition heals, at which client Lata reads the list. She adds an item 1 s later. */
 export const LATER = ms(45_000);
 
 const ALIKE: readonly Intervention[] = [
@@ -68,7 +68,10 @@ export const ACTS: readonly Intervention[] = [
   ...typed((sign) => ['write', { text: sign }], false),
 ];
 
-/** The same text edits typed backwards. Each character goes right after the heading, so words still read correctly. */
+/**
+ * The same edits as `ACTS`, but each word is typed last letter first. Every letter is inserted right after the heading,
+ * so the word still reads forwards.
+ */
 export const BACKWARDS: readonly Intervention[] = [
   ...ALIKE,
   ...typed((sign) => ['insert', { at: HEADING.length, text: sign }], true),

@@ -5,7 +5,7 @@ import { step } from '../story.ts';
 import type { Action, Ending, SystemStory } from '../story.ts';
 import { APART, CITIES, CUT, LIKED_UNTIL, SEATS } from './scenario.ts';
 
-/** No scripted client adds or removes this item, so its final state reflects only the demo's own steps. */
+/** The shopping item that the demo uses. No background client touches it, so only the demo affects it. */
 const ITEM = 'candles';
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
@@ -27,7 +27,7 @@ export const STORY_READINGS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // Acknowledged likes minus stored likes. `excess` clamps it at 0, as a like is stored before it is acknowledged.
+  // Clamped at 0: a like is stored before it is acknowledged, so the difference can briefly be negative.
   'likes-lost': excess(likes, { measure: 'stored', key: 'likes' }),
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
@@ -49,7 +49,7 @@ const buys = (client: string): Action => ({
 
 /** How long the demos' partition lasts, in ms: long enough for the replicas' like counters to differ by hundreds. */
 const ALONE = 6000;
-/** Start time of several demos: 1.5 s before the partition, ahead of the scripted edits to the list and document. */
+/** Several demos start here: 1.5 s before the partition, and before the scripted edits to the list and document. */
 const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);

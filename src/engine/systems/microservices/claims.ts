@@ -90,14 +90,15 @@ export const CLAIMS: Claim[] = [
   ...about(null, 'charge-first', ...NO_VICTIM),
   // `dual-write` charges for orders that the cut-off kitchen never cooks: about 10 orders/s x 5 s of partition.
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
-  // The order backlog reaches the kitchen within 1.3 s of the heal: 0.2 s for routing, plus the outbox's 1 s retry.
+  // The kitchen gets the queued orders within 1.3 s of the heal: rerouting takes 0.2 s, and the outbox retries after 1
+  // s.
   ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
-  // Of about 50 unanswered orders, 4 in 5 are cooked but never recorded (`no-order`). The others are for a sold-out
-  // dish, and are refunded.
+  // About 50 orders get no reply. Four in five of them are cooked but never recorded (`no-order`); the rest are
+  // refunded because the dish is sold out.
   ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
   ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
-  // Expect about 10 customers to pay and get neither lunch nor a refund: 10 orders/s are charged in the 5 s before the
-  // partition, and 1 in 5 of them is sold out and loses its refund.
+  // About 10 customers pay but get neither lunch nor a refund. Of the 50 orders charged in the 5 s before the
+  // partition, 1 in 5 is for a sold-out dish, and its refund is lost.
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),

@@ -1,4 +1,7 @@
-/** A lunch order across five single-host microservices. Each strategy enables one bug in their calls. */
+/**
+ * A lunch order handled by five microservices, one host each. Each strategy injects one bug into the calls between
+ * them.
+ */
 import type { FlowTable } from '../../datatypes/flow/table.ts';
 import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
@@ -6,7 +9,7 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/** The prefix of all services' keys. The UI treats a key with this prefix as an account of the `pay` service. */
+/** Every service uses this key prefix, so that the UI treats each key as an account in the `pay` service. */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 

@@ -84,7 +84,8 @@ const UNNOTICED: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  // About 60 requests/s × 11.7 s = 700 go unanswered, as those in the last 0.3 s of the 12 s copy wait and succeed.
+  // Requests go unanswered for 11.7 s of the 12 s copy; later ones wait and succeed. At 60 requests/s, that is about
+  // 700.
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),
@@ -113,8 +114,8 @@ export const CLAIMS: Claim[] = [
   ...about('cut-before', 'log-shipping', 'unrepaired', ['lag', [9900, 10_600]]),
   ...about('cut-before', 'log-shipping', 'repaired', ['lag', [0, 550]]),
   ...about('cut-before', 'log-shipping', 'moved', ...UNNOTICED),
-  // A partition during the migration aborts the cut-over, so requests stay with the nearby old database. Their median
-  // latency is 2 to 4 ms of network plus 5 ms of disk.
+  // The partition aborts the cut-over, so the nearby old database keeps serving requests. The median latency is 2 to 4
+  // ms of network time plus 5 ms of disk time.
   ...about('cut-during', 'log-shipping', 'moved', ...UNNOTICED, ['median', [7, 9]]),
   // The new hosts are overloaded: they can handle 20 messages/s but get 60 requests/s.
   ...about('slow', 'log-shipping', 'moved', ['last-answered', [0, 0.4]], ['lost', 0]),

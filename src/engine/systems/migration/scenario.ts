@@ -73,8 +73,8 @@ const TO_NEW = { host: 'hyderabad', hosts: NEW };
 /** Each strategy's timeline: the migration, and then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // The old host (Mumbai) refuses all requests while the data is copied; this is modelled as a takeover with a delay
-    // of `COPY`. It then sends the new hosts a snapshot.
+    // A takeover delayed by `COPY` models the downtime: the old host (Mumbai) refuses all requests while the data is
+    // copied. Mumbai then sends a snapshot to the new hosts.
     { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
     { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },
@@ -132,7 +132,8 @@ export const migration: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // Only the dual-write strategy uses `old`, `new` and `app`. They come first, as a host shows its first service.
+    // `old`, `new` and `app` serve only the dual-write strategy. They are listed first because the UI shows each host's
+    // first service.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
     app: {

@@ -17,7 +17,8 @@ export const READINGS = {
   'unanswered-on-detour': {
     measure: 'unanswered',
     from: hour(2.5) + ms(1000),
-    // Stop counting 600 ms before the second link is cut, since later requests may still be in progress and fail.
+    // Stop counting 600 ms before the second link is cut, because the cut could fail requests that are still in
+    // progress.
     to: hour(4) - ms(600),
     unit: 'count',
   },
@@ -55,11 +56,12 @@ export const CLAIMS = [
   // Without a mode switch, clients at the cut-off Andheri site are refused for 75 s of 178 s: about 58% availability.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // `stay` delays the return to CP, so the cut-off site is refused for only 10 of 178 s: availability 0.92 to 0.95.
+  // The `stay` strategy remains in AP mode longer, so the cut-off site's requests are refused for only 10 s of the 178
+  // s run.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // The `forward` strategy resolves conflicts by keeping the greatest value. Such a key is not checked for
-  // linearizability, so its violations are not counted here.
+  // No claim about violations: under `forward` the greatest value wins a conflict, and such keys are not checked for
+  // linearizability.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

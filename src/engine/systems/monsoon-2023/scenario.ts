@@ -52,7 +52,10 @@ const person = (
   },
 });
 
-/** The orders used at site index `place`. Each is used at three sites: its customer's, kitchen's and rider's. */
+/**
+ * The orders that clients at site index `place` access. Three sites share each order: those of its customer, kitchen
+ * and rider.
+ */
 const ordersAt = (place: number): string[] =>
   ORDERS.filter((_, order) => (order + PLACES.length - place) % PLACES.length < 3);
 
@@ -94,8 +97,8 @@ const decisions = (off: boolean): Setting[] => [
 ];
 
 /**
- * Settings that make each client write the current time as its order status, so that the status keeps increasing. With
- * only four fixed statuses, the clients would soon have nothing new to write.
+ * Makes each client write the current time as its order status. With only the four fixed statuses, the clients would
+ * soon have nothing new to write.
  */
 const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
   { path: `clients.${id}.workload.blind`, value: true },

@@ -16,7 +16,7 @@ export const STORY_READINGS: Readings = {
 const START = 3;
 const NIGHT = { from: hour(START), view: { service: 'orders', key: 'order-1' }, host: 'andheri' };
 
-/** Builds a demo step at `time`, an hour on the monsoon story's fictional clock (3 is 3 a.m.), not a simulated time. */
+/** Builds a demo step. `time` is the hour of day in the monsoon story, e.g. 3 for 3 a.m. */
 const at = (time: number, action: Action | null, say?: string): TryStep => ({
   after: Math.round(hour(time - START)),
   ...(action && { action }),

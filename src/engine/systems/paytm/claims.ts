@@ -58,8 +58,8 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // The rupees of acknowledged payments, minus the rupees actually debited (`covered`), minus the discrepancies that
-  // reconciliation found. It is 0 if reconciliation explains every rupee.
+  // Rupees acknowledged but not debited (`covered`), less the discrepancies that reconciliation found. 0 means that
+  // every rupee is explained.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -74,7 +74,8 @@ const escrow = on({ variant: 'wallet', strategy: 'shared-out' });
 const majority = on({ variant: 'wallet', strategy: 'majority' });
 
 export const CLAIMS = [
-  // At least 98% of payments succeed. Only those over a city's limit in the partition (Rs 300 per wallet) fail.
+  // At least 98% of payments succeed. One fails only if it exceeds its city's limit during the partition (Rs 300 per
+  // wallet).
   merged('merge-answered', 'wallet-availability', [0.98, 1]),
   merged('merge-failed', 'failed-below-limit', 0),
   // A payment is answered by the replica in the client's own city, 1 to 2 ms away, so nearly all finish within 5 ms.
@@ -93,9 +94,11 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Few overdrafts: only 20 wallets are used on both sides, and on average each spends Rs 360 of its Rs 380.
+  // Overdrafts are rare. Only 20 wallets are used on both sides of the partition, and their average spend (Rs 360) is
+  // below their balance (Rs 380).
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // A wallet is used in only two cities, each limited to Rs 300 in the partition, so no overdraft exceeds Rs 300.
+  // Each wallet is used in only two cities, and each city may spend Rs 300 during the partition. So no overdraft
+  // exceeds Rs 300.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
   // Last-write-wins discards the payments that one side made during the partition. That is about 20 shared wallets with
@@ -106,7 +109,8 @@ export const CLAIMS = [
   // Many payments are refused during the partition. Under escrow, each city may spend only its fifth of a wallet's Rs
   // 380, and those Rs 76 usually cover just one payment of about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // With escrow, most refused payments fail because their city's share has run out, though the wallet has enough.
+  // With escrow, most refusals happen because the city has spent its share of the wallet, not because the wallet lacks
+  // the money.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
   // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half are small enough to approve offline.

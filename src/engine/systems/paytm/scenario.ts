@@ -132,7 +132,10 @@ const books = (way: Way, keys: KeySettings): ServiceSettings => ({
   raft: ELECTIONS,
 });
 
-/** Creates an entry service in each city for one way of paying. Each has one local host, so it works while cut off. */
+/**
+ * For one payment method, creates the service that receives payments in each city. Each service runs on one local host,
+ * so it keeps working during a partition.
+ */
 const doors = (way: Way, keys: KeySettings): Record<string, ServiceSettings> =>
   Object.fromEntries(
     CITIES.map((city) => [

@@ -43,7 +43,10 @@ const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
 const realTime = step(0, { kind: 'speed', factor: 1 });
 const repair = { kind: 'repair' } as const;
 
-/** Shared settings of the wallet demos. At 2 s, every service has a leader and no background client is about to pay. */
+/**
+ * Shared settings of the wallet demos. They start at 2 s, when every service has a leader and no background client is
+ * about to pay.
+ */
 const WALLETS = { from: ms(2000), view: { service: 'wallet', key: WALLET }, host: 'delhi' };
 
 const FAMILY: readonly Ending[] = [
@@ -60,7 +63,7 @@ const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
 ];
 
-/** A demo in which clients Kabir and Divya both pay. Divya waits so that the southern side can elect a leader. */
+/** A demo in which two clients pay during a partition. Divya pays after a delay, so that her side can elect a leader. */
 const bothPay = (id: string, ...first: readonly TryStep[]) => ({
   id,
   ...WALLETS,
@@ -129,7 +132,7 @@ export const STORY: SystemStory = {
     {
       id: 'crowd',
       ...WALLETS,
-      // Show a wallet that clients in Delhi and Bengaluru together overdraw under the default seed.
+      // With the default seed, clients in Delhi and Bengaluru jointly overdraw this wallet.
       view: { service: 'wallet', key: `${WALLET}-32` },
       from: CUT.from,
       steps: [

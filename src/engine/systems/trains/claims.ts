@@ -10,9 +10,15 @@ const inCut = { ...reads, from: 'partition', to: 'heal' } as const;
 const north = { ...inCut, site: NORTH };
 const south = { ...inCut, site: ['churchgate', 'mumbai-central', 'dadar'] };
 const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
-/** Selects the northern stations' reads during the partition, after 500 ms for failure detection or an election. */
+/**
+ * The northern stations' reads during the partition, except in its first 500 ms, which are allowed for failure
+ * detection or an election.
+ */
 const noticed = { ...north, from: CUT.from + ms(500) };
-/** Selects the partition's reads from Dadar and the north, except in its first second, when an election may occur. */
+/**
+ * Selects reads at Dadar and the northern stations during the partition. Skips the first second, to allow for an
+ * election.
+ */
 const led = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;

@@ -27,7 +27,7 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/** The demo resumes this many ms into the partition, once the other side has announced a new train arrival time. */
+/** Delay in ms after the cut, long enough for a new arrival time to be announced across the partition. */
 const LATER = 7000;
 /** Delay in ms after the cut, long enough for the two northern replicas to have detected the partition. */
 const NOTICED = 300;

@@ -47,9 +47,10 @@ export const CLAIMS = [
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
   // The median payment should take three commits (24 to 28 ms each), two bank calls and nine messages (5 ms each).
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // Payments in the last 11 s of the 30 s partition succeed on a retry, so about 8 per second x 19 s = 152 time out.
+  // Only payments from the first 19 s of the 30 s partition time out (8 per second, so about 152). Later ones succeed
+  // on a retry.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // About half of the timed-out payments still complete later: those in which the unreachable bank is the payee's.
+  // A timed-out payment still completes later if the unreachable bank is the payee's, which is about half of the time.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
   // The last payment resolves about 20 s after the heal: a retry fails just before it, and the backoff is 20 s.
@@ -62,7 +63,8 @@ export const CLAIMS = [
   cutUnder('growing')('growing-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
   // Over 100 clients with pending payments poll twice a second, which overloads the service that routes payments.
   cutUnder('storm')('storm-others', 'bystander-availability', [0, 0.7], BYSTANDERS_FINISHED),
-  // Polls from about 60 waiting clients nearly saturate the leader, so runs vary widely. The range is empirical.
+  // Runs vary widely, because status polls from about 60 clients nearly overload the leader. The expected range was
+  // measured, not derived.
   cutUnder('storm-breaker')('storm-breaker-others', 'bystander-availability', [0.45, 1], {
     ...BYSTANDERS_FINISHED,
     mean: [0.7, 1],
@@ -80,7 +82,8 @@ export const CLAIMS = [
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('two-phase')('lost-two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // A bank that handles 5 requests/s gets 8/s for 60 s, so about 165 payments fail. About half need a refund.
+  // The slow bank can handle 5 requests/s but receives 8 per second for 60 s. About 165 payments fail, and about half
+  // of them need a refund.
   wholeUnder('slow-bank')('slow-given-back', 'refunded', [50, 115], ALL_FINISHED),
   wholeUnder('slow-bank-limit')('limit-given-back', 'refunded', [0, 3], ALL_FINISHED),
 ];

@@ -9,8 +9,7 @@ import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
 /**
- * Selects the payments between banks that the partition does not cut off. They are counted from 6 s into the partition,
- * when the central payment switch has its first timeout.
+ * Selects payments that involve no cut-off bank, starting at the coordinator's first timeout (6 s into the partition).
  */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: CUT.from + ms(6000) } as const;
 

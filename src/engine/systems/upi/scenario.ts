@@ -97,15 +97,15 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 
 /** Schedules on which clients poll the status of a Pending payment. */
 export const CHECKS = {
-  // The official schedule (NPCI circular, April 2025, as reported) allows three checks. Check 1 is 90 s into the
-  // payment; we assume 180 and 360 s for the others. `first` counts from the timeout at `DEADLINE`.
+  // NPCI's rule (April 2025 circular, as reported) allows three polls, the first 90 s after the payment starts. We
+  // assume 180 s and 360 s for the others. `first` is the delay after the timeout.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
   // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (per NPCI's report).
   storm: { first: ms(500), pause: ms(500), growth: 1, most: 1000 },
 } as const satisfies Record<string, Checks>;
 
-/** The circuit breaker opens after five consecutive timeouts, and allows a trial request 5 s after the last. */
+/** The circuit breaker opens after five consecutive timeouts. It allows a trial request 5 s after the last timeout. */
 export const BREAKER = { after: 5, pause: 5 * SECOND } as const;
 
 const within = (path: string, values: Readonly<Record<string, number>>): Setting[] =>

@@ -81,8 +81,7 @@ export const STORY: SystemStory = {
         cut,
         step(TAP, pays('meera', 'divya'), 'try.pending.1'),
         PENDING,
-        // Repair the link just before the service that routes payments retries its call at 21 s. The client polls a
-        // second later.
+        // Repair the link just before the payment router's retry at 21 s. The client polls a second after that retry.
         step(20_000, repair, 'try.pending.2'),
       ],
       endings: withBalances('end.pending'),

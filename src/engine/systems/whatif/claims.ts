@@ -40,11 +40,11 @@ const about = (time: number): Range => [
   Math.round(time * 900_000) / 1_000_000,
   Math.round(time * 1_100_000) / 1_000_000,
 ];
-/** Expected availability of a site that fails throughout the partition: 39 of the 59 s of traffic lie outside it. */
+/** Expected availability of a site that fails only during the partition, which lasts 20 of the 59 s of traffic. */
 const OUTSIDE_PARTITION: Range = [0.65, 0.67];
-/** The expected number of requests from Delhi during the partition: 33 to 35% of its 2,950 in the whole run. */
+/** Expected requests from Delhi during the partition: 33 to 35% of the 2,950 that Delhi sends in the whole run. */
 const THOUSAND: Range = [970, 1035];
-/** Means "at least 800": the upper bound exceeds any run's request count. */
+/** A range with no effective upper bound: no run has as many as 12,000 requests. */
 const AT_LEAST_800: Range = [800, 12_000];
 const BEFORE_HEAL = { at: ms(30_000) - 1 };
 
@@ -70,8 +70,8 @@ export const CLAIMS = [
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // On today's network no read is stale: a write's reply and the client's next request take 36 ms in total, while
-  // replication takes only 26 ms. The faster `radio` client links expose the lag.
+  // A read is stale only if it outruns replication (26 ms). On today's network, a write's reply plus the next request
+  // take 36 ms, so none is. With the faster client links of `radio`, some are.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),

@@ -27,7 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // This slider copies a strategy's settings, since a run can select only one strategy and `network` selects it.
+      // A run can have only one strategy, and the `network` slider above selects it. So this slider applies a
+      // strategy's settings directly.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

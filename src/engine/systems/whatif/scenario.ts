@@ -13,9 +13,8 @@ const DELHI_OFF = INDIA_CUTS[0]!;
 export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
- * Links through satellites 550 km up. Light needs 7.5 ms from Mumbai to Delhi this way; the rest of the 25 to 35 ms is
- * assumed ground-station delay. They are slower than the parallel fibres, so they carry traffic only when those are
- * cut.
+ * Backup satellite links, used only when the faster fibres are cut. At a 550 km orbit, light takes 7.5 ms from Mumbai
+ * to Delhi; the rest of the latency is assumed ground-station delay.
  */
 const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) => ({
   ...cable(`${id}-satellite`, a, b, ms(25), ms(35)),
@@ -91,8 +90,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Quantum entanglement would let cities see the same coin toss, but not send messages. These two strategies are the
-    // toss's two outcomes: each makes a different city's host the only Raft voter.
+    // Quantum entanglement cannot carry messages, but could give the cities a shared coin toss. Here the toss decides
+    // which city has the only Raft voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

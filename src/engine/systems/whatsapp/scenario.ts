@@ -1,4 +1,4 @@
-/** Five regions have one host each. Each region leads for its own users' posts and replicates them in batches. */
+/** Five regions with one host each. Each is the leader for its own users' posts and replicates them in batches. */
 import { cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, NamedCut, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../scenario/types.ts';
@@ -60,7 +60,8 @@ const logOf = (home: string): ServiceSettings => ({
     reads: 'local',
     session: true,
   },
-  // Like DNS servers that withdraw their routes when cut off, a replica refuses once 4 peers are silent for 1 s.
+  // A replica refuses requests once 4 peers have been silent for 1 s. This models DNS servers that withdraw their
+  // routes when they are cut off.
   policy: {
     off: true,
     every: ms(250),

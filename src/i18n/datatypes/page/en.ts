@@ -10,7 +10,7 @@ import type { Terms } from './terms.ts';
 
 interface Brief {
   readonly sign: (n: number) => string;
-  /** The label of the button with which a client writes the amount `n`. `which` labels the selector for that amount. */
+  /** `button` is the label of the button that writes the amount `n`. `which` is the label of the amount selector. */
   readonly button: (n: number) => string;
   readonly which: string;
   /** The verb phrase that completes the hint "Cut a cable, or let someone …". */

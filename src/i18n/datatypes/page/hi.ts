@@ -71,7 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one } = it;
   const { sign, button, which, let: lets, read = 'देखिए' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, so minutes and platforms use the short form, `sign`.
+  // Minutes and platforms are displayed in short form, and a button's accessible name must match its text.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

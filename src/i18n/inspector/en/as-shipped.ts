@@ -13,7 +13,7 @@ export const asShipped = {
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
-  /** The heading of the column in effect, in the table that compares our defaults with those of the real systems. */
+  /** Marks a column heading ("Ours" or "As shipped") to show that the run uses that column's defaults. */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** Marks a behaviour of the real system that no setting can reproduce. */

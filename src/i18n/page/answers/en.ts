@@ -47,8 +47,8 @@ export const en = {
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
     /**
-     * The reason shown for a declined request: `left` is the remaining balance or stock. It can exceed `asked` if the
-     * stock is split among replicas and each may sell only its own share.
+     * Says why a request was declined. `left`, the remaining balance or stock, can exceed `asked` if each replica may
+     * sell only its own share.
      */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     undone: 'Undone',

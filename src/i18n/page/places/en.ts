@@ -175,7 +175,10 @@ export const en = {
     }) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
-    /** Says which key the map shows. `phones` is true if it is the key of the user-driven clients. */
+    /**
+     * Says that the map shows only one of `of` keys. `phones` is true if the clients that the user controls use that
+     * key.
+     */
     signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
       `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,
     signsShowShort: (p: { of: number; wallets: boolean }) =>

@@ -1,7 +1,7 @@
 /** Renders a few Devanagari words as SVG outlines, so that they show even on a device with no Hindi font. */
 import './drawn.css';
 
-/** The id and width of each word's inlined outline (`devanagari.ts`). */
+/** The id and width of each word's SVG outline. The outlines are in `devanagari.ts`. */
 export const DRAWN = {
   हिन्दी: { id: 'drawn-hindi', width: 945 },
   'कैप लोकल': { id: 'drawn-cap-local', width: 2153 },

@@ -5,7 +5,7 @@ import { panelOf } from '../../../store/state/panels.ts';
 import type { PanelId } from '../../../store/state/state.ts';
 
 export interface PanelStack {
-  /** Earlier panels. The last one opened the current panel. */
+  /** The panels that led to the current one, oldest first. */
   readonly before: readonly PanelId[];
   /** The panel that was just left with Back, or null. */
   readonly left: PanelId | null;

@@ -38,7 +38,7 @@ export function Panel(props: {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
-    // If the user came back to this panel from another one (`left`), focus the row that had opened that other panel.
+    // On returning from another panel (`left`), restore the focus to the row that opened it.
     const rows = left && `[data-panel=${left}], [data-panel=${panelOf(left)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, left]);

@@ -1,4 +1,4 @@
-/** Like `dialog.showModal()`, makes the page under a panel inert and closes on Escape, but the header stays usable. */
+/** Makes a panel modal: the page under it becomes inert, and Escape closes it. The header stays usable. */
 import { useEffect } from 'react';
 import { useActions } from '../context.ts';
 

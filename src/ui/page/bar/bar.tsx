@@ -106,7 +106,8 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // For these prompts, only phones show the bar's button. Wide screens highlight the real pay or mode control.
+  // When the intro asks the user to pay or pick a mode, wide screens highlight that control. Only phones show a button
+  // in this bar.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -140,8 +141,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Ignore the second click of a double click, unless the button says Next. Otherwise a double click on Next
-            // would also trigger the action that replaces it, such as a payment or a link cut.
+            // A double click on Next must not trigger the action that replaces it, such as a payment or a link cut. So
+            // only Next accepts repeated clicks.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

@@ -18,7 +18,7 @@ export function TrafficChoice() {
   const room = useScreen((state) => state.room);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Prefer the run's number of background clients, because the scenario's is updated only after a replay.
+      // Read the number of background clients from `run` first, because `scenario` is updated only after a replay.
       scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),
@@ -37,7 +37,7 @@ export function TrafficChoice() {
         onBlur={() => (pointed.current = false)}
         onChange={({ target }) => {
           setTraffic(target.value as TrafficLevel);
-          // After a pointer choice, drop the focus, or a presentation remote's keys would change the traffic level.
+          // Blur the menu after a click or tap. Otherwise a presentation remote's keys would change the traffic level.
           if (pointed.current) target.blur();
         }}
       >

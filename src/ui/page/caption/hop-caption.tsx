@@ -62,7 +62,10 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /** The latest text shown and its playhead. Playback does not auto-advance from there, so the user can read the text. */
+  /**
+   * The latest text and the playhead at which it appeared. Auto-advance stops at that playhead, so that the user can
+   * read the text.
+   */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {
@@ -70,7 +73,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record a new sentence or caption at once, since the user may press Next before its simulation frame arrives.
+    // Handle new text without waiting for the simulation to reach the playhead, since the user may press Next before
+    // then.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

@@ -1,7 +1,10 @@
 import { useApp } from '../../base/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/** A caption describing the selected multi-step payment's stage, or else which services are reachable. May be null. */
+/**
+ * Returns a caption that gives the stage of the selected multi-step payment, or says which services are reachable. May
+ * be null.
+ */
 export function useFlowCaption(): string | null {
   const speech = useFlowWords();
   const trail = useTrail();

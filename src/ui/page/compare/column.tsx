@@ -46,7 +46,7 @@ export function ComparisonColumn(place: ColumnProps) {
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
-          {/* While the user views an earlier moment of the run, this label says which. The first column (index 0) shows that label in the toast area instead. */}
+          {/* Shows which earlier moment of the run the user is viewing. The first column uses the toast area for this. */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
           {broke && <p className="lane-broke">{text.broke}</p>}
         </div>

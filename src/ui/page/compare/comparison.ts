@@ -46,11 +46,14 @@ export interface Winners {
   /** The number of sides of the latest partition. 0 if there was none, or if a side has had no request yet. */
   readonly sides: number;
   readonly available: readonly number[];
-  /** The lowest availability among the runs in `available`, which lists those whose availability is graded good. */
+  /** The lowest availability among the runs graded good (those listed in `available`). */
   readonly worstAvailable: Availability | null;
-  /** Each run's availability, on its worst side if there was a partition. */
+  /** Each run's availability. If there was a partition, this is the figure for the least available side. */
   readonly lowest: readonly Availability[];
-  /** Indices of the linearizable register runs, and of the converged CRDT runs. Null if there are no runs of the type. */
+  /**
+   * Indices of the register runs that are linearizable; null if no run uses registers. `converged` is the equivalent
+   * for CRDT runs.
+   */
   readonly linearizable: readonly number[] | null;
   readonly converged: readonly number[] | null;
   readonly fastest: readonly number[];
@@ -98,7 +101,8 @@ export function winnersOf(
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {
-    // The number of partition sides, or 0 until each has had a request, so "on both sides" is not claimed too early.
+    // The number of partition sides. It is 0 until every side has had a request, so that the UI does not claim
+    // availability "on both sides" too early.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,

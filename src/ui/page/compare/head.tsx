@@ -35,7 +35,7 @@ export function ComparisonHeader(props: {
     ?.find(({ id }) => id === tryId)
     ?.steps.some(({ action }) => action?.kind === 'invoke');
   const tryBar = useLazy(isTry ? loadTryBar : null);
-  // The caption names the first compared run, because a presenter's remote steps through only that run's events.
+  // Captions describe the first compared run only, so they are prefixed with its name.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
   // Name a winner only if the runs differ in configuration but have the same interventions (`hands`) and seed.
   const comparable = differ.systems && !differ.hands && !differ.seeds;

@@ -1,4 +1,7 @@
-/** The shared scales of the side-by-side bar charts. A separate React context keeps changes from re-rendering maps. */
+/**
+ * The scales shared by the side-by-side bar charts. They have their own React context, so that a change of scale does
+ * not re-render the maps.
+ */
 import { createContext, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { useEverySystem } from '../../base/systems.ts';

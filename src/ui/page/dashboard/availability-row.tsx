@@ -39,8 +39,8 @@ const NAMES_THAT_FIT = 12;
 const ALL_COLOUR = 'var(--led-side-2)';
 
 /**
- * Returns the side of the partition whose availability an operation counts towards. That is the side of the replica it
- * was sent to, unless the client is on a side with no hosts: then it is the client's side.
+ * The partition side that an operation counts towards: the client's side if that has no hosts, otherwise the side of
+ * the replica that was asked.
  */
 function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
   const place = scenario.sites[operation.place]?.id ?? '';
@@ -138,7 +138,7 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // Availability figures reset at every cut, even without a partition, so the caption must then say "since the cut".
+  // Even a cut that causes no partition resets the availability count, so say "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
@@ -159,8 +159,8 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
 }
 
 /**
- * The name of the service whose requests the dashboard counts. Undefined unless it needs saying: the scenario has
- * several services, and the page has no selector that shows the chosen one.
+ * The name of the service whose requests the dashboard counts. Undefined if the service is obvious, e.g. it is the only
+ * one or a selector shows it.
  */
 function useCountedService(scenario: Scenario): string | undefined {
   const shell = useShell();

@@ -21,8 +21,8 @@ import './dashboard.css';
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
 /**
- * For comparison, the dashboard shows figures from the same run simulated under another consistency mode. They are
- * hidden if that simulation is further than this from the playhead, in playback time.
+ * The dashboard also shows figures for another consistency mode. They are hidden if that mode's simulation is further
+ * than this from the playhead, in playback time.
  */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */
@@ -41,8 +41,8 @@ function useView(messages: DashboardMessages): DashboardView {
     ]),
   );
   return useMemo(() => {
-    // The dashboard also plots the run under another mode (`other`). `lead` is how far that simulation is ahead of the
-    // displayed run, in playback time; negative if it is behind.
+    // `other` is the same run simulated in another mode. `lead` is how far it is ahead of the displayed run, in
+    // playback time (negative if behind).
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

@@ -59,7 +59,10 @@ export function DashboardFigure(props: {
   );
 }
 
-/** The figure for the same run in the other mode, or else `note`. Rendered even if empty, to avoid a layout shift. */
+/**
+ * Shows the same metric under the other mode, or `note` if there is no other mode. It renders even when empty, to avoid
+ * a layout shift.
+ */
 export function OtherFigure(props: {
   readonly view: DashboardView;
   readonly text: ReactNode;

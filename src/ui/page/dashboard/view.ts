@@ -16,8 +16,8 @@ export interface DashboardView {
     readonly name: string;
     readonly metrics: Metrics;
     /**
-     * The dashboard also charts the run under another consistency mode. True while that simulation lags behind
-     * playback: its chart lines are valid as far as they go, but its summary figures are out of date.
+     * True while the simulation of the other mode lags behind playback. Its chart lines are then incomplete and its
+     * totals are out of date.
      */
     readonly isBehind: boolean;
   } | null;

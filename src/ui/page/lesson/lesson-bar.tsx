@@ -96,7 +96,7 @@ export function LessonBar() {
         ref={button}
         type="button"
         className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
-        // A click may turn this into a Skip button (`skips`), so ignore the second click of a double click on it.
+        // The first click of a double click may turn this button into Skip, so do not let the second click skip.
         onClick={({ detail }) => (detail < 2 || !skips) && player.on()}
       >
         {label}

@@ -28,7 +28,9 @@ function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
   return path.toReversed();
 }
 
-/** Groups replicas into the blockchain view's rows: those that hear the same hosts and have not forked share a row. */
+/**
+ * Groups replicas into rows. Two replicas share a row if they can receive from the same hosts and follow the same fork.
+ */
 function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
   const sideOf = (host: string): string =>
     JSON.stringify([
@@ -78,7 +80,7 @@ function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
 
 type Network = Pick<RunSummary, 'groups' | 'faults'>;
 
-/** Lays out the blocks in one row per group of hosts on the same chain, sorted top-down by the hosts' mean `rankOf`. */
+/** Lays out the blocks in rows. Hosts that follow the same chain share a row, and `rankOf` orders the rows. */
 export function blockLanes(
   tree: BlockTree,
   network: Network,

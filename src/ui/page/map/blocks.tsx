@@ -41,14 +41,17 @@ export function blockTags(
 
 /** Minimum number of columns, so that a short chain's blocks are not stretched. */
 const COLUMNS = { wide: 14, short: 8 };
-/** For each size of the blockchain strip, the most columns at which blocks are still labelled with their height. */
+/** Blocks are labelled with their height only if the strip has at most this many columns, per strip size. */
 const NUMBERED = { wide: 22, short: 10 };
 /** The width, in columns of the blockchain strip, of the vote count shown beside a block that is being voted on. */
 const TALLY_COLUMNS = 4;
 
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
-/** Names a fork in the blockchain diagram after its hosts' cities, or after its only host if that city has several. */
+/**
+ * Names a blockchain fork after its hosts' cities. A live fork with one host uses the host's name if the city has other
+ * hosts.
+ */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts
@@ -67,7 +70,8 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // `lostWrites` covers all discarded forks, so estimate this fork's losses by capping it at the fork's own writes.
+  // Estimate this fork's lost writes. `lostWrites` covers all discarded forks, so cap its length at the number of
+  // writes in this fork.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),

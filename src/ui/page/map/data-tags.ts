@@ -20,7 +20,10 @@ export interface DataTag {
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
 
-/** Shows a value as its start plus each host's acknowledged writes ("100 + 20 − 5 = 115"). Null if too few terms. */
+/**
+ * Formats a value as its initial amount plus each host's acknowledged changes, e.g. "100 + 20 − 5 = 115". Null if there
+ * is nothing to add up.
+ */
 export function sumText(
   { words, scenario }: FlowWords,
   { contributions = {} }: RunSummary,
@@ -70,7 +73,10 @@ function linkTags(
   });
 }
 
-/** True if a small map has no room for request queues: it shows multi-step payments, or replicas share a label. */
+/**
+ * True if the run has multi-step payments or replicas that share a label. A small map then has no room to draw request
+ * queues.
+ */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -153,7 +159,7 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // Give each host a badge with the sum of the writes it accepted, unless a small map needs the room for queues.
+    // Badge each host with the sum of the writes it accepted. Skip this on a small map that shows request queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -166,7 +172,7 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // True if an earlier replica is below zero on exactly the same keys, so a badge here would repeat its badge.
+      // True if the badge would be a duplicate: an earlier replica has negative values for exactly the same keys.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
@@ -187,7 +193,7 @@ function sumTags(
   ];
 }
 
-/** The map's badges, most important first, since those that find no free space are dropped. */
+/** The map's badges, most important first. A badge is dropped if no space is left for it. */
 export function dataTags(
   speech: FlowWords,
   slice: RunSummary,

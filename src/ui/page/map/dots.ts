@@ -60,7 +60,7 @@ export function dotsOf({
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // With `named`, a request between replicas is labelled with its protocol name, not with the operation.
+        // If message types are shown (`named`), label a request between replicas with its type, not its operation.
         const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }

@@ -1,4 +1,4 @@
-/** Draws map lines for what message dots cannot show: the last second's requests, and unanswered service calls. */
+/** Draws lines on the map for the last second's requests and for unanswered calls between services. */
 import type { Point } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';

@@ -7,7 +7,7 @@ import type { FrameSource } from '../../map/use-painter.ts';
 import type { useFlowWords } from '../../text/use-flows.ts';
 import { dotsOf } from './dots.ts';
 
-/** Indexes user-initiated operations by id. Only these are labelled, so background ones are skipped. */
+/** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
 const userOperationsById = (
   operations: readonly OperationRecord[],
 ): ReadonlyMap<number, OperationRecord> =>
@@ -29,7 +29,7 @@ export function createFrameSource(
     if (!frame) return null;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
     const cutNow = Object.keys(slice.cuts).length;
-    // After a seek back or a repair, clear the crosses that mark lost messages, or they could look like cut links.
+    // After a rewind or a repair, clear the crosses that mark lost messages, so they are not mistaken for cuts.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;
       repairedAt = frame.time < last ? -1 : frame.time;

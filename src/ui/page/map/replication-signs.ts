@@ -87,7 +87,7 @@ export function withOneAge(sign: SignModel): SignModel {
   };
 }
 
-/** The roles with the longest text, used to size a label so that it does not resize as the lag changes. */
+/** Sample roles with the longest label text. Labels are sized to fit these, so their width stays constant. */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
   { role: 'follower', lag: null },

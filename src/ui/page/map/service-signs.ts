@@ -13,7 +13,7 @@ import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { ownerOf } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 
-/** Dummy text that sizes a replica's compact map label, so that its width stays the same when its number changes. */
+/** Placeholder text that fixes the width of a replica's compact map label, whatever value the label shows. */
 const ROOM = '0'.repeat(7);
 
 /** True if the displayed service coordinates multi-step transactions and `host` is cut off from all its replicas. */
@@ -48,7 +48,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // Staleness is measured only for plain registers, not for values reached through multi-step payments.
+    // Never mark a service as stale if only other services call it, since its staleness is not measured.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -98,14 +98,15 @@ export function serviceChips(
   // For a sharded service, omit the replica count on each side of a partition, as it would cover only one shard.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
-    // For a service that coordinates payments, label the partition's sides only if it has replicas on several.
+    // If the service coordinates payments, show the side labels only when the partition splits its replicas.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // Keep the side labels if the scenario defines its own payment `flow`, which may or may not work offline.
+  // A custom payment `flow` may not work offline, so do not relabel any side as "offline".
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
-  // A side that has lost this service is "offline", not "refusing": its card terminals still accept payments.
+  // If card terminals call this service, label a cut-off side "offline" rather than "refusing", because its terminals
+  // still accept payments.
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

@@ -26,7 +26,7 @@ const mapKeyOf = ({
     replication,
   ]);
 
-/** Returns a function that returns the previous summary object until a part shown on the map changes. */
+/** Creates a memoized selector of the run summary. Its result changes only when something shown on the map changes. */
 export function stableMapSummary(): (slice: RunSummary) => RunSummary {
   let [seen, shown]: (RunSummary | null)[] = [null, null];
   let looks = '';

@@ -1,4 +1,4 @@
-/** Draws the background clients and request queues. Unlike the rest of the map, they re-render on every worker update. */
+/** Draws the background clients and request queues. Only this part of the map re-renders on every worker update. */
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
@@ -102,8 +102,8 @@ export function SumNote() {
 }
 
 /**
- * Finds free spots on the map for text badges, hosts' queues and background clients. Badges with an index in `texts`
- * below `first` are placed before the queues, and the rest after them.
+ * Finds free spots on the map for text badges, host queues and background clients. `first` is how many badges take
+ * priority over the queues.
  */
 function usePlaces(
   { layout, taken }: TrafficProps,
@@ -119,7 +119,7 @@ function usePlaces(
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout.unit)]));
-    // Keep each client's pin clickable by adding its centre to the areas that traffic badges avoid (`plates`).
+    // Keep badges off the centre of each client's pin, so that the pin stays clickable.
     plates.push(
       ...layout.people.map(({ pin, foot }) =>
         squareAround(lerpPoint(pin, foot, 0.3), 0.3 * layout.unit),
@@ -127,7 +127,8 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Relax the rules in turn: cover nothing, cover nodes, cover a client pin's edge, then move further away.
+      // Look for a free spot. If there is none, allow overlapping nodes, then the edges of client pins, then look
+      // further away.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [
@@ -197,8 +198,8 @@ export function MapTraffic(props: TrafficProps) {
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // A multi-step payment that timed out stays pending until its client learns the outcome by polling. This one is no
-    // longer pending, so show it as answered.
+    // If a payment timed out but is no longer pending, its client has learned the outcome by polling. Show it as
+    // answered.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

@@ -26,7 +26,10 @@ const anyFault = ({
 const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): boolean =>
   !playing && slice.phones.some(({ last }) => last?.outcome === null);
 
-/** Lazy-loads the map's fault code and returns it as `hands` (null until loaded). `want` starts or retries loading. */
+/**
+ * Lazy-loads the map layers that show and inject faults. Returns the layers as `hands` (null until loaded), and a
+ * `want` function that starts or retries the load.
+ */
 export function useFaultLayers(
   state: Pick<State, 'scenario' | 'slice' | 'panel' | 'openingStep'>,
   replicas: readonly ReplicaFrame[],
@@ -38,8 +41,7 @@ export function useFaultLayers(
   const [reached, setReached] = useState(0);
   const storm = useScreen((all) => all.storm);
   const free = state.openingStep === null;
-  // Subscribe to the store directly. The `state.slice` passed to this hook is not refreshed on every reply, so it could
-  // miss that a client has stopped waiting.
+  // Read from the store, because the `state` argument is not refreshed on every reply and may be stale.
   const touchable = useApp(isTouchable);
   const wanted = reached > 0 || storm !== null || touchable || anyFault(state.slice.faults);
   const onMissing = useCallback(

@@ -10,8 +10,8 @@ const clientOf = (target: EventTarget | null): string | null =>
     : null;
 
 /**
- * Selects the lines to draw from clients' cards to their markers on the map. Normally these are for clients that are
- * hovered, focused or awaiting a reply. The guided intro and a single client always get them.
+ * Chooses which clients get a line from their card to their map marker: those that are hovered, focused or awaiting a
+ * reply. In the guided intro, or if there is only one client, all do.
  */
 export function useTethers(
   map: RefObject<HTMLElement | null>,

@@ -87,7 +87,7 @@ function ModeHeader() {
   );
 }
 
-/** Links beside the mode selector. `brief` is true if there is room for only one. */
+/** Shows links beside the mode selector. With `brief`, only one link is shown, to save space. */
 export function ModeLinks({ brief = false }: { readonly brief?: boolean }) {
   const { rule } = useMessages();
   const { openPanel } = useActions();

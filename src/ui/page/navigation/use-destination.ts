@@ -4,7 +4,10 @@ import type { PagePanel } from '../../../store/state/destinations.ts';
 import type { State } from '../../../store/state/state.ts';
 import { useApp, useScreen, useMessages } from '../../base/context.ts';
 
-/** The panel shown as a full page, such as Learn, or null. If another panel is open over it, it is read from the URL. */
+/**
+ * The current full-page panel, such as Learn, or null. If another panel covers the page, the URL tells which page is
+ * underneath.
+ */
 function pageOf({ panel }: State): PagePanel | null {
   if (panel === null) return null;
   return isPage(panel) ? panel : pageIn(location.search);

@@ -85,7 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An accessible name must contain the visible text. If `label` might lack it, use `label` as the `title`.
+      // An `aria-label` must contain the button's visible text. If `label` might not, set it as the `title` instead.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -103,7 +103,10 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
   );
 }
 
-/** Returns a list with the id of the operation that gave the phone's displayed balance; empty for the initial balance. */
+/**
+ * Finds the operation that returned the balance shown on the phone. Returns its id in a list, or an empty list for the
+ * initial balance.
+ */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
   const reply = slice.operations.findLast(
     (one) =>

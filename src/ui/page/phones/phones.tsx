@@ -40,7 +40,7 @@ function FlowPhones() {
   const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // If the client whose payment is selected (`followed`) has no controls on screen, show its controls second.
+  // Keep the selected payment's client (`followed`) on screen: if it is hidden, show it in the second row.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
   }, [screen, isShown, first, followed]);

@@ -45,7 +45,7 @@ export function StoryLinks() {
   );
 }
 
-/** Shows the latest operator decision in the scenario as text, since some, such as a mode change, are not on the map. */
+/** Shows the latest operator decision as text, because the map cannot show some decisions, such as a mode change. */
 function LatestDecision() {
   const shell = useShell();
   const latest = useApp(({ scenario, playhead }) =>

@@ -37,7 +37,7 @@ export function StoryCard() {
         <span className="only-phone">{says.tries}</span>
         <ToolIcon kind="down" />
       </button>
-      {/* Hidden in presenter view, which has its own key and caption for the demos. */}
+      {/* Presenter view has its own keyboard shortcut and caption for demos, so hide these there. */}
       {!isRoom && tries.length > 0 && (
         <>
           <CurrentTry key={id} says={says} tries={tries} />
@@ -58,7 +58,7 @@ function CurrentTry({ says, tries }: Props) {
   const shell = useShell();
   const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
   const isPlaying = useScreen(({ showing }) => showing?.over === false);
-  // Select each demo that starts playing (`shown`), even if it was started from elsewhere in the UI.
+  // When a demo starts playing, select it here, even if it was started elsewhere in the UI.
   const [{ chosen, followed }, choose] = useState({ chosen: 0, followed: -1 });
   if (followed !== shown) choose({ chosen: shown < 0 ? chosen : shown, followed: shown });
   const one = tries[chosen] ?? tries[0]!;

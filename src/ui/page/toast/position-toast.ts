@@ -15,7 +15,10 @@ const overlap = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left) + 2 * MARGIN) *
   Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) + 2 * MARGIN);
 
-/** The [right, up] offset to the nearest spot in `area` where `toast` covers no obstacle, or else covers least. */
+/**
+ * Returns the [right, up] offset that moves `toast` within `area` so that it overlaps `obstacles` as little as
+ * possible.
+ */
 export function toastOffset(
   toast: Box,
   area: Box,

@@ -6,7 +6,7 @@ import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';
 import { LANGUAGE_CHOICES } from '../../../i18n/load.ts';
 
-/** Applies the language and skip-intro choices made on the prerendered HTML in `place`, until the app replaces it. */
+/** Applies the user's language and Skip choices from the prerendered HTML in `place`, both past and future ones. */
 export function applyEarlyPresses(
   place: HTMLElement,
   actions: Pick<Actions, 'setLanguage' | 'skipOpening'>,

@@ -36,7 +36,7 @@ export function Top() {
   );
 }
 
-/** On phones, shows language buttons on the map in the intro's first step, as the header has room only for a menu. */
+/** Language buttons on the map, shown on phones in the intro's first step. A phone's header fits only a menu. */
 export function LanguageCorner() {
   const first = useApp((state) => state.openingStep === 'hello');
   if (!first) return null;

@@ -1,4 +1,7 @@
-/** Shows a moving client, such as a delivery rider: map markers, a route close-up, and cards for it and its watcher. */
+/**
+ * Tracks a moving client, such as a delivery rider. Shows map markers, a close-up of the route, and cards for the rider
+ * and the client who is watching.
+ */
 import type { CSSProperties, ReactNode } from 'react';
 import type { TrackSettings } from '../../../engine/internal.ts';
 import { lerpPoint, pathOf } from '../../../render/geometry.ts';
@@ -57,10 +60,7 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
 }
 
-/**
- * The close-up of the route shows the distance that the moving client covers in this many seconds. A reported position
- * that is further behind is drawn at the close-up's edge.
- */
+/** The length of the route's close-up, in seconds of travel. A position further behind is drawn at its edge. */
 const SECONDS_SHOWN = 60;
 /** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;

@@ -30,7 +30,7 @@ export function planOf(table: FlowTable, stage = table.start): string[] {
   return [...new Set([...own, ...(onOk === undefined ? [] : planOf(table, onOk))])];
 }
 
-/** The scenario's custom transaction (`FlowTable`) with the most steps, if any. */
+/** Of the multi-step transactions that the scenario defines, the one with the most steps, if any. */
 export const longestFlowIn = ({ services }: Scenario): FlowTable | undefined =>
   Object.values(services)
     .flatMap(({ keys = {} }) => Object.values(keys).flatMap(({ flow }) => flow ?? []))
@@ -54,7 +54,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // With a `plan`, every step gets a box, so boxes are narrow: show the attempt count instead of all `details`.
+      // Showing the whole `plan` makes each step's box narrow, so there is room only for the attempt count.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

@@ -1,4 +1,4 @@
-/** Shows the calls between services for the selected payment and, with background traffic, their load. */
+/** Shows the selected payment's calls between services, and the load from any background traffic. */
 import type { FlowTable, Trail } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { count } from '../../../i18n/format.ts';
@@ -12,12 +12,15 @@ import { longestFlowIn, planOf, trailSteps } from './steps.ts';
 import './trail.css';
 
 /**
- * The number of steps from which a payment counts as long. The progress strip of a long payment also shows the steps
- * still to come, and gets its own row on a narrow screen.
+ * A payment with at least this many steps is long. Its progress strip then also shows upcoming steps, and gets its own
+ * row on a narrow screen.
  */
 const LONG_FLOW = 3;
 
-/** Shows a payment's steps: over the map on wide screens (`overMap`), otherwise in place of the second client's row. */
+/**
+ * Shows a payment's steps. The strip lies over the map on wide screens (`overMap`), and replaces the second client's
+ * row on narrow ones.
+ */
 export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const speech = useFlowWords();
   const trail = useTrail();
@@ -29,8 +32,8 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen fits either a payment's service calls or the background clients' load, not both. So when background
-  // clients exist, it shows the calls section only if the payment has made a call.
+  // A narrow screen cannot fit both the payment's service calls and the background load. It shows the load until the
+  // payment makes its first call.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (

@@ -1,4 +1,4 @@
-/** A table of the cases, such as overdrafts, that a metric counted. A summary row makes up the rest of the total. */
+/** A table that lists the individual occurrences behind a metric, such as each overdraft. */
 import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';

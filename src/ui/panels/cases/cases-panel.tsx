@@ -1,4 +1,7 @@
-/** A panel that lists the cases, such as payments, behind one metric, with their total, cost and related metrics. */
+/**
+ * A panel that lists the items that a metric counts, such as payments. It also shows their total, their cost and
+ * related metrics.
+ */
 import { useId, useState } from 'react';
 import type { NamedReading } from '../../../engine/internal.ts';
 import { count, rupees } from '../../../i18n/format.ts';

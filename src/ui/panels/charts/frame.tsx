@@ -28,7 +28,7 @@ export interface SharedChartState {
 export interface ChartFrameProps {
   readonly shared: SharedChartState;
   readonly title: string;
-  /** `plot`: height of the plot area in pixels. `label`: characters reserved to its right. */
+  /** The plot's height in pixels. `label` is the width of the label to the right of the plot, in characters. */
   readonly plot: number;
   readonly label: number;
   readonly foot: string;
@@ -161,7 +161,7 @@ function PlotView(props: ChartFrameProps) {
   );
 }
 
-/** Draws faults as full-height bands. All are grey, so each kind also gets a labelled row. */
+/** Draws faults as full-height grey bands, with a labelled row for each kind of fault to tell them apart. */
 function Bands({ shared, plot }: { readonly shared: SharedChartState; readonly plot: Plot }) {
   const { bands } = shared.meters.charts;
   return faultStripRows(plot, shared.bands, (kind) => bands[kind]).map((row) => (

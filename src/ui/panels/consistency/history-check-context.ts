@@ -6,7 +6,7 @@ import type { RecordMessages } from '../../../i18n/history-io/en.ts';
 export interface HistoryCheckContextValue {
   readonly judge: HistoryCheck;
   readonly says: JudgeMessages;
-  /** Messages for file errors and for explaining why no valid order exists. */
+  /** UI text for file errors and for explanations of violations. */
   readonly records: RecordMessages;
 }
 

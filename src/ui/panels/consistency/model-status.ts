@@ -18,6 +18,6 @@ export function modelStatusText(
   const standing = modelStatusOf(result);
   if (standing === 'broken' || standing === 'vacuous') return standings[standing];
   if (standing === 'unknown') return standings[result.why ?? 'other'];
-  // The model holds. Say how many replies were checked or, if replica state was checked, that the replicas agreed.
+  // The model holds. A check of replica state reports agreement; a check of replies reports their number.
   return result.basis === 'state' ? standings.agreed : standings.held({ n: result.checked });
 }

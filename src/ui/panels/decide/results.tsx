@@ -33,7 +33,7 @@ export function DecisionGrid(props: {
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
-  // Put failures in columns if the screen is wide and they are few; otherwise put consistency levels there.
+  // The grid has one column per failure if that fits the screen, and otherwise one per consistency level.
   const isAcross = isWide && failures.length <= COLUMNS_MAX;
   const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
   const cellAt = (a: number, b: number) => {

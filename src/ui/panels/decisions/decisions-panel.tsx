@@ -76,8 +76,8 @@ export function DecisionsPanel() {
 }
 
 /**
- * A decision is a scripted action by the case study's operator. Returns a function that gives the text on what the
- * operator could see just before a decision, with the metrics of that moment filled in.
+ * Returns a function that describes what the case study's operator could see just before each scripted decision, using
+ * the metrics of that moment.
  */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system } = useShell();

@@ -27,7 +27,10 @@ export function useEditor(): EditorContextValue {
   return context;
 }
 
-/** The editor's labels for the fields under `path`, worded for what the key there stores, such as minutes. */
+/**
+ * Returns the editor's labels for the fields under `path`, adapted to the kind of value being edited, such as minutes
+ * instead of rupees.
+ */
 export function useMessagesAt(path: string): EditorMessages {
   const { says: text, draft } = useEditor();
   return wordsAt(text, draft, path);

@@ -53,7 +53,7 @@ export function CablesField(props: {
   const { draft, says: text } = useEditor();
   const set = useSet();
   const choose = (fibres: readonly string[]) => {
-    // `where` is each link's cut position, per mille. Keep existing ones, and cut a new link in the middle.
+    // `where` holds each link's cut position, in thousandths of its length. A newly chosen link is cut in the middle.
     const where = of.where && fibres.map((id) => of.where?.[of.fibres.indexOf(id)] ?? 500);
     set(path, { ...of, fibres, ...(where && { where }) });
   };

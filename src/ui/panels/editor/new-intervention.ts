@@ -104,8 +104,7 @@ export function defaultIntervention(
       return service && last ? { kind, at, service, host: last } : null;
     }
     case 'switch': {
-      // Find a service that can switch mode. A service cannot if it depends on Raft, either because its data needs a
-      // log or because its policy forces takeovers or changes the voters.
+      // Find a service that can switch mode, which rules out those whose data or policy requires Raft.
       const service = Object.entries(draft.services).find(
         ([, one]) =>
           !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),

@@ -102,7 +102,7 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
   );
 }
 
-/** The default workload: about the rate of a background client, starting after the first election. */
+/** The default workload. Its rate is close to a background client's, and it starts after the first election. */
 const defaultWorkload = (keys: string[]): Workload => ({
   kind: 'open-loop',
   gapMin: 1_200_000,

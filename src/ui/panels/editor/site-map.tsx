@@ -62,7 +62,7 @@ function useLand(draft: Scenario): Rings {
   return across ? country : COAST;
 }
 
-/** The map's bounds, fixed while the sites fit inside. Otherwise they would follow a dragged outermost site. */
+/** Keeps the map's bounds fixed while all sites fit inside, so that dragging a site does not move the map. */
 function useFrame(draft: Scenario): readonly [GeoBounds, () => void] {
   const places = sitesWithCoordinates(draft);
   const [saved, setSaved] = useState<{ frame: GeoBounds; count: number } | null>(null);

@@ -1,4 +1,4 @@
-/** Embeds the Devanagari web font in an exported image, if the page had to load it. */
+/** Embeds the Devanagari web font in an exported image, if the page has loaded that font. */
 
 const DEVANAGARI = /U\+0?900/i;
 export const EMBEDDED_FONT_FAMILY = 'Carried';

@@ -110,7 +110,7 @@ const nextFrame = (): Promise<void> =>
 async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // Wait two frames for the messages to be painted, since the first may predate the replaced `getContext`.
+  // Wait two frames, because the first may have been painted before `getContext` was replaced.
   await nextFrame();
   await nextFrame();
   Reflect.deleteProperty(canvas, 'getContext');
@@ -143,7 +143,7 @@ interface DrawnMap {
   readonly markup: string;
 }
 
-/** Captures one map as SVG. Message labels drop their own `font`, since they inherit it from the exported image. */
+/** Captures one map as SVG. `font` is the exported image's default font, so labels need not repeat it. */
 async function mapOf(mapElement: HTMLElement, font: string): Promise<DrawnMap> {
   const canvas = mapElement.querySelector<HTMLCanvasElement>('canvas.map-layer');
   const [lower, upper] = mapElement.querySelectorAll<SVGSVGElement>('svg.map-layer');

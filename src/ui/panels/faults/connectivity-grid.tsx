@@ -35,8 +35,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * Returns the intervention that toggles the fault `press` (block or hold) on `pairs`. It ends the fault if all the
- * pairs are in `on`, and otherwise starts it.
+ * Returns the intervention that toggles a block or hold fault (`press`) on `pairs`. `on` lists the pairs that have the
+ * fault now. The fault is lifted only if all of `pairs` have it.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

@@ -6,8 +6,8 @@ import { isPair } from '../../text/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * Whether messages from host `from` reach host `to`, and if not, why. A fault that blocks or holds them is reported in
- * preference to a cut link or a stopped host, because it persists after a repair or restart.
+ * Whether messages from host `from` reach host `to`, and if not, why. Block and hold faults take priority over cut
+ * links and stopped hosts, because they outlast a repair or restart.
  */
 export function linkStateBetween(
   { faults, groups }: Network,

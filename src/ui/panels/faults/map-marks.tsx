@@ -150,7 +150,7 @@ function Stop(props: {
   );
 }
 
-/** The path between two hosts (their cable, or else a straight line) and which end is the receiver. */
+/** The path between two hosts: their cable if they have one, or else a straight line. `towards` is the receiver's end. */
 function pathBetween(
   layout: MapLayout,
   [from, to]: DirectedHostPair,
@@ -196,8 +196,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Returns short descriptions of a replica's faults, other than crash and pause. When `where` is 'plates' (badges on the
- * map), blocks that affect only some peers are left out, because the map shows those as icons.
+ * Describes a replica's faults, except crash and pause. Map badges (`plates`) omit traffic blocked to only some peers,
+ * since the map shows that with icons.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

@@ -39,7 +39,7 @@ function Messages({
   const { tongue: context, slice } = breaking;
   const { message: text } = context.says;
   const [all, setAll] = useState(false);
-  // The selected in-flight message. Each action clears it, so that a double click does not act on the next one too.
+  // The selected message. Every action clears the selection, so that a double click cannot affect a second message.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
   const flights = inFlightMessages(frame);
   const near = flights.filter(({ weight }) => weight !== 'background');

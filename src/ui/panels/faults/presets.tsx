@@ -7,7 +7,7 @@ export function Presets(props: {
   readonly means: string;
   readonly presets: readonly Option<number>[];
   readonly now: number;
-  /** The label of the field for a custom number, which is multiplied by `scale` before it is passed to `onSet`. */
+  /** The label of the custom value input. `onSet` receives the typed value times `scale`. */
   readonly by: string;
   readonly scale: number;
   readonly min: number;

@@ -89,7 +89,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
   );
 }
 
-/** Leadership controls for a leader-based service on this host. If it runs several, the displayed one is preferred. */
+/** Leadership controls for one of this host's leader-based services, preferably the service being viewed. */
 function Leadership({
   breaking,
   now,

@@ -11,7 +11,7 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/** Opens a glossary term's example. For a plain run (no lesson or case study), shows `watch` as what to look for. */
+/** Opens a glossary term's example. `watch` is the caption used if the example is a plain run. */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {

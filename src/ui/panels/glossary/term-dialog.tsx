@@ -43,7 +43,7 @@ function TermDialog({ says: text, term }: EntryProps) {
   // Clicking a term inside the entry replaces the entry and its focused link, so focus the new heading.
   useEffect(() => document.getElementById(heading)?.focus(), [heading]);
   return (
-    // A click on the backdrop lands on the dialog itself.
+    // The click handler only closes the dialog on a backdrop click, whose target is the dialog element.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
     <dialog
       ref={dialog}

@@ -43,8 +43,8 @@ export function subjectText(
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
 /**
- * The number of decimal places for a measured value, based on `printed`, the value in the paper. Milliseconds get as
- * many as `printed`. Percentages get one more than the paper's percentage.
+ * Decimal places for a measured value. Milliseconds get as many as the paper's value (`printed`), and percentages get
+ * one more than the paper shows.
  */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;

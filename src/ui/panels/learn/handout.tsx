@@ -28,7 +28,7 @@ const HASH_SHOWN = 8;
 type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
 const stepAt = ({ lesson, step }: Stop) => lesson.steps[step]!;
 
-/** The handout's exercises, at most `TASKS`: the presentation's own, then others from its lessons. */
+/** Picks up to `TASKS` exercises for the handout: first those in the presentation, then others from the same lessons. */
 function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
     .flatMap((lesson) => lesson.steps.map((_, step) => ({ lesson, step })))

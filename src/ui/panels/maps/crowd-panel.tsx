@@ -30,7 +30,10 @@ export function CrowdPanel() {
 
 type CrowdText = CityMessages['crowd'];
 
-/** The number that the user set at `path`, if any. Reads the settings, as the scenario updates only after a replay. */
+/**
+ * The number that the user set at `path`, if any. It comes from the run's settings, because the scenario is out of date
+ * until the run has been replayed.
+ */
 function chosen({ settings }: Run, path: string): number | undefined {
   const value = settings.findLast((setting) => setting.path === path)?.value;
   return typeof value === 'number' ? value : undefined;

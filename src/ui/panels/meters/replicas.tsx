@@ -17,7 +17,10 @@ function hostsOf(scenario: Scenario): readonly string[] {
   return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
 }
 
-/** The number of replicas to show: those of the viewed service, or of all services if there is no choice of view. */
+/**
+ * The number of replicas to show. Counts only the selected service's replicas if the user can select a view, and
+ * otherwise all replicas.
+ */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;
 

@@ -47,7 +47,7 @@ interface Row {
   readonly shipped: string | undefined;
 }
 
-/** The settings whose defaults here differ from those of the real systems, leaving out any that the scenario sets. */
+/** Lists the settings whose simulator default differs from the real system's. Omits those that the scenario sets. */
 function rowsOf(
   inside: InsideMessages,
   { ours, shipped, originals }: DefaultsComparison,

@@ -40,7 +40,8 @@ export function IncidentView(props: ViewProps) {
   if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { run, incident } = live;
   const { advice: says } = w.says;
-  // The advice comes from reruns with other settings. Use only those made for this run and not past the time shown.
+  // Advice comes from rerunning this run with other settings. Ignore reruns of a different run, and reruns that go past
+  // the time shown.
   const reruns =
     state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
   const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;

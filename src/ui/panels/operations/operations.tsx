@@ -45,7 +45,7 @@ export interface OperationProofRole {
   readonly text: string;
 }
 
-/** Number of rows (the latest) shown at first, and added by each click on "earlier". */
+/** The table starts with this many of the latest operations. Each click on "earlier" adds as many again. */
 const ROWS = 50;
 
 export function OperationTable({

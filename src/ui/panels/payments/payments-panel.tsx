@@ -15,7 +15,7 @@ import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use
 
 /** Infers a multi-step payment's strategy for handling timeouts by looking at the calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
-  // A custom state machine (`flow`) for `pay` could handle timeouts in any way, so return null instead of guessing.
+  // Return null if `pay` has a custom state machine (`flow`), as its timeout handling cannot be inferred.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);

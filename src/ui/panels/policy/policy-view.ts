@@ -12,7 +12,10 @@ import { slotsOf } from '../../text/slots.ts';
 type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
 
-/** Returns a function that labels a policy rule by the levels it sets, or else by name. Null means the default levels. */
+/**
+ * Returns a function that labels a policy rule with its consistency levels, or with its name if it sets none. A null
+ * rule is labelled with the service's default levels.
+ */
 export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
   const { service, settings } = focusOf(state.scenario);
   const mode = currentMode(state);
@@ -48,7 +51,9 @@ export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: 
     return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
   });
 
-/** For each second since `from`, counts the finished requests then sent to `replicas`, and how many went unanswered. */
+/**
+ * Counts the finished requests to `replicas` since `from`, total and unanswered, by the second in which they were sent.
+ */
 export function requestsBySecond(
   { scenario, slice: { operations } }: Shown,
   replicas: readonly number[],

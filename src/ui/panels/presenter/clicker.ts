@@ -34,7 +34,7 @@ async function startAgain({ store, actions }: App): Promise<void> {
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }
 
-/** Scrolls the open panel or glossary entry, closing it once fully scrolled. Returns false if none is open. */
+/** Scrolls the open panel or glossary entry, or closes it if it can scroll no further. Returns false if none is open. */
 function scrollOpenDialog(
   { app: { store, actions }, screen }: PresenterShell,
   direction: 1 | -1,

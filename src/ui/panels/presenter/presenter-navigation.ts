@@ -23,7 +23,7 @@ interface PresenterState {
   readonly offered: boolean;
   /** The demo steps already performed, so that a step that had no effect is not offered again. */
   readonly shown: readonly string[];
-  /** Median write latency under the previous mode, to compare with the current one. `voted` is true for CP. */
+  /** The previous mode's median write latency, kept for comparison. `voted` is true if that mode was CP. */
   readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
 }
 
@@ -50,9 +50,10 @@ export function nextDemoStep(
 export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
   const now = state.slice.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
-  // This latency comparison is only between CP and AP, so there is none while the tunable mode is active.
+  // The tunable mode takes no part in the comparison of CP and AP.
   if (isTuned(currentMode(state))) return null;
-  // If the latency still equals the one saved under the previous mode (`took`), the new mode has not been measured yet.
+  // `took` is the latency saved under the previous mode. An unchanged latency means that the new mode has no
+  // measurement yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }

@@ -45,7 +45,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // By default, autoplay a link that starts earlier than the current time (`'here'`).
+        // Turn on autoplay if the link starts before the current time.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

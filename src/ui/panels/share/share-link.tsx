@@ -10,7 +10,7 @@ import { usePageAddress } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import { ReachNote } from './reach-note.tsx';
 
-/** Lazy-loaded with its QR library, since few users show a code. */
+/** Lazy-loads the QR code component and its library, since few users need them. */
 const loadCode = (async () => (await import('./share-qr.tsx')).QrCode) satisfies Load<unknown>;
 
 interface Shared {

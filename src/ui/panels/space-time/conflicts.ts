@@ -19,10 +19,7 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /**
-   * The time at which the diagram shows the missed write failing to arrive: the earliest of the write's completion, its
-   * message being dropped, and the stale reply being sent.
-   */
+  /** When the diagram shows the delivery failing: no later than the write's completion or the stale reply. */
   readonly at: Micros;
 }
 
@@ -56,8 +53,7 @@ function undeliveredOf(
   const { kind, flight = null, replica: to, at = time } = cause;
   const from = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
-  // There is no undelivered message to draw if the write's message was only late (`lag`). Nor is there one if no
-  // message was sent, unless a cut link was the reason.
+  // Draw only a message that was sent and lost, or one that a partition kept from being sent.
   if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
   if (from === undefined || to === undefined || !write) return null;
   return { flight, from, to, at: Math.min(write.finishedAt, at) };

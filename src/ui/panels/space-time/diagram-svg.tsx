@@ -80,7 +80,7 @@ export function DiagramSvg(
   );
 }
 
-/** An x coordinate half a plot width left of the plot. Earlier shapes start here, so that scrolling reveals no gap. */
+/** The leftmost x at which shapes are drawn: half a plot width outside the plot, so that scrolling shows no gap. */
 const offscreenLeft = ({ left, right }: TimeScale): number => left - (right - left) / 2;
 
 /** Draws each partition as a hatched band between the rows that it separates. */

@@ -13,7 +13,7 @@ export function operationForms(
   const balance = balanceInReply(record);
   const amount =
     record.op.f !== 'read' ? rupees(amountAsked(record)) : balance === null ? '' : rupees(balance);
-  // Append the amount to the result text (`head`), unless the operation is pending, whose text already has it.
+  // Append the amount to the status text (`head`). A pending operation's status already includes the amount.
   const long = record.outcome === null || amount === '' ? head : `${head} ${amount}`;
   return [long, amount, head].filter((form) => form !== '');
 }

@@ -111,7 +111,7 @@ export function lifelinesOf(
   return { lines, partings, absences: absencesOf(hosts, slots, ordered, from, until) };
 }
 
-/** Merges intervals that touch, because a cut elsewhere can split two replicas' period of separation into pieces. */
+/** Merges adjacent intervals, so that an unrelated link cut does not split one partition period in two. */
 function joined(spans: readonly LifelineSpan[]): LifelineSpan[] {
   const found: LifelineSpan[] = [];
   for (const { from, to } of spans) {

@@ -62,7 +62,7 @@ function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>
   const [wide, setWide] = useState(false);
   const enlarge = (large: boolean): void => {
     setWide(large);
-    // On a phone, a notice would cover the panel's title and close button.
+    // Dismiss any notice, since on a phone it would cover the enlarged panel's title and close button.
     if (large) app.actions.dismissNotice();
   };
   const [asTable, setAsTable] = useState(false);

@@ -12,7 +12,7 @@ export interface Gestures {
 
 /** A pointer that moves fewer pixels than this counts as a tap, not a drag. */
 const TAP_TOLERANCE = 6;
-/** The zoom factor per pixel of wheel movement is 2 to this power. */
+/** Zoom sensitivity: 200 pixels of wheel movement double or halve the zoom. */
 const WHEEL = 1 / 200;
 /** Minimum zoom factor to report. Smaller changes accumulate, since each report rebuilds the diagram. */
 const MIN_ZOOM_STEP = 1.15;

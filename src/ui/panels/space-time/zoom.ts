@@ -20,8 +20,8 @@ function momentOf(details: MarkDetails): number {
 }
 
 /**
- * Returns the time window after zooming by the factor `by` (above 1 zooms in). It ends no later than `last`. The zoom
- * centres on the selected item or else the window's middle; while following playback, the end stays fixed.
+ * Returns the time window after zooming by the factor `by` (above 1 zooms in). The zoom centres on the selected item if
+ * it is in view. The window never ends after `last`.
  */
 export function zoomDiagramWindow(
   state: DiagramStoreState,

@@ -1,4 +1,4 @@
-/** Advances a scripted demo's caption only after a step has taken effect, so that it never runs ahead of the screen. */
+/** Chooses a scripted demo's caption. A step's caption appears only after the step has taken effect. */
 import type { Try } from '../../../engine/internal.ts';
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -16,7 +16,7 @@ export function captionStep(done: Steps, shown: number, state: State): number {
     : shown;
 }
 
-/** True once the last of these demo steps shows: its fault or repair is in the run, or its request was answered. */
+/** True once the last demo step in `steps` has taken effect: its fault or repair was applied, or its request finished. */
 function hasHadEffect(steps: Steps, { slice, scenario }: State): boolean {
   const last = steps.at(-1)!.action;
   if (last?.kind === 'repair') return !anyBroken(slice);

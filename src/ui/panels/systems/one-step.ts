@@ -10,7 +10,7 @@ const isOf = (deeds: readonly Action[], act: State['run']['interventions'][numbe
       : deed.kind === act.kind || (deed.kind === 'repair' && act.kind !== 'invoke'),
   );
 
-/** Lets one Undo revert a whole scripted demo. Call the returned function after each change to the run to merge it in. */
+/** Makes a whole scripted demo a single undo step. Call the returned function after each change to the run. */
 export function asOneStep({ store }: App, deeds: readonly Action[]): () => void {
   const { run, parked, playhead, frontier, changes } = store.getState();
   const before = { run, parked, playhead, frontier, undone: [] };

@@ -88,7 +88,9 @@ interface Board {
 
 const HIGH = 42;
 
-/** The value first shown in a case study's thumbnail. For multi-step payments it counts unfinished ones, so it is 0. */
+/**
+ * The initial value in a case study's thumbnail. For multi-step payments, this is the number of unfinished payments: 0.
+ */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);
   return isFlow ? 0 : (settings.initial[key] ?? null);

@@ -147,14 +147,13 @@ function forgetLater({ app, screen }: Led): void {
 /** Restarts the scenario (undoably) if the user changed the run or played it past `until`. Returns true if so. */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Restart if the user changed the run, or has already played it past the demo's end (`until`). In the second case,
-  // the demo would otherwise play under a "viewing the past" notice.
+  // If the user has played past the demo's end, restart too, or the demo would show a "viewing the past" notice.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
     run.settings.length + run.interventions.length > 0;
-  // Do not restart a run that is unchanged, or one that was shared as read-only (`lock`). For a read-only run, the
-  // demo's first intervention is refused with a notice that explains why.
+  // Do not restart an unchanged run or a read-only one (`lock`). A read-only run shows a notice when it refuses the
+  // demo's first intervention.
   if (!isTouched || lock !== 'none') return false;
   actions.openStage(run.scenario);
   return true;

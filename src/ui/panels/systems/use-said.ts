@@ -9,7 +9,10 @@ import { filled, useReadings, useSystemText } from '../../base/system.ts';
 export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
 
-/** The closing text that sums up the demo `tried`, or else the current run. Null until its metrics are measured. */
+/**
+ * The closing summary of the given demo, or of the current run if no demo is given. Null until the metrics are
+ * measured.
+ */
 export function useEnding(tried?: Try, wanted = true): string | null {
   const { system } = useShell();
   const values = useReadings(

@@ -24,8 +24,8 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
 }
 
 /**
- * Some requests appear in only one of two compared runs. Pairs each with the identical request that is nearest in time
- * in the other run, and omits the pair if both had the same outcome.
+ * Pairs up identical requests that two compared runs made at different times, choosing the nearest in time. Pairs with
+ * the same outcome in both runs are dropped.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
   const left = operations.filter(({ here }) => here === null);

@@ -15,8 +15,8 @@ const BY: Micros = 200_000;
 const MOST = 8;
 
 /**
- * Intervening in the past forks a run and drops its later interventions, which stay in a saved branch. Returns those
- * that `run` dropped, as found in the newest branch that shares its start and has any.
+ * The interventions that `run` lost when the user intervened at an earlier time and forked it. They are taken from the
+ * newest branch that still has some.
  */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {

@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** While paused, the map shows differences between branches only if computed for a time this close to the playhead. */
+/** While paused, a comparison of branches is hidden if it was computed for a time further than this from the playhead. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({

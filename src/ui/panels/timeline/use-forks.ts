@@ -1,4 +1,7 @@
-/** Shows a notice when intervening in the past creates a branch, listing the later interventions left behind. */
+/**
+ * Shows a notice when the user creates a branch by intervening in the past. The notice lists the later interventions
+ * that the new branch lacks.
+ */
 import { useEffect } from 'react';
 import type { Intervention, Micros } from '../../../engine/index.ts';
 import { runDifference, divergenceTime } from '../../../store/run/branch-tree.ts';
@@ -29,7 +32,7 @@ export function useForks(context: TimelineTextContext): void {
     () =>
       app.store.subscribe((now, before) => {
         const fork = forkIn(now, before);
-        // Skip forks made by a scripted demo: the user did not cause them, and undo reverts them.
+        // Show no notice for a fork made by a scripted demo: the user did not cause it, and undo reverts it.
         if (fork === null || screen.getState().showing?.over === false) return;
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });

@@ -19,8 +19,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   if (sharedAtHome === 0) return text.misses({ write, read });
   if (standIns) return text.standInsMiss({ write, read });
   if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
-  // The text says that the read and write quorums share "at least" `shared` replicas. It drops "at least" if they
-  // cannot share more, that is, if `shared` is the size of the smaller quorum (`all`).
+  // The text says that the quorums share "at least" `shared` replicas, unless they cannot share more.
   const all = Math.min(agreement.write.need, agreement.read.need);
   const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
   return text.shares({ write, read, shared, extent });
@@ -29,7 +28,10 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** Names one side of a partition. If its hosts differ in what they can serve, lists only the hosts in `part`. */
+/**
+ * Names one side of a partition. If the side's hosts differ in which requests they can serve, names only the group of
+ * hosts in `part`.
+ */
 function sideName(
   words: Messages,
   text: TunableMessages,

@@ -10,7 +10,10 @@ import { watchPointerFocus } from './pointer-focus.ts';
 const hasRun = ({ slice, replaying }: State): boolean =>
   slice.traceHash !== '' && replaying === null;
 
-/** Attaches the key listeners and returns their remover. All keys, even `early` ones, wait until a run is shown. */
+/**
+ * Attaches the keyboard listeners and returns a cleanup function. `early` holds the key presses made before this module
+ * loaded; they are replayed once a run is shown.
+ */
 export function attachKeys(
   app: App,
   screen: StoreApi<Screen>,

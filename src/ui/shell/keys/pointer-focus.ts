@@ -1,4 +1,7 @@
-/** Controls whose focus by mouse or touch is tracked, so that Space does not press them again and repeat a payment. */
+/**
+ * Matches interactive controls. Clicks on them are tracked, so that a later Space does not repeat a click, such as a
+ * payment.
+ */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);

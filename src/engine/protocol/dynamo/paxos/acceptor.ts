@@ -63,8 +63,8 @@ function onCommit(
 }
 
 /**
- * Stores a version that Paxos has chosen. It is durable even with a periodic commit log, because the acceptor's state
- * is then persisted, and that disk sync covers the version too.
+ * Stores a version that Paxos has chosen. Saving the acceptor's state forces a disk sync, so the version is durable
+ * even if the commit log syncs only periodically.
  */
 function learn(step: DynamoStep, key: Key, chosen: WritingProposal): void {
   apply(step, chosen.version);

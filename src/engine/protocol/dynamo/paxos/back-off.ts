@@ -5,10 +5,7 @@ import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
-/**
- * The most message rounds that a Paxos operation needs. After its first lost ballot, a proposer backs off for up to
- * this many round times.
- */
+/** The most rounds that a Paxos operation needs. It also caps the first backoff, measured in round durations. */
 const ROUNDS = 4;
 
 /** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */

@@ -13,11 +13,17 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/** True if the client has made a later write than `id`, whose result is then gone: `results` keeps only the latest. */
+/**
+ * True if the client has made a write after `id`. The result of `id` is then gone, since `results` keeps only one per
+ * client.
+ */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 
-/** Builds the Paxos proposal for a request: a new version, or a no-op for a read, a declined write or a retry. */
+/**
+ * Builds the Paxos proposal for a request. It has no new version if the request is a read, a declined write, or a retry
+ * of a write that is already decided.
+ */
 export function proposalFor(
   step: DynamoStep,
   request: Request,
@@ -45,7 +51,7 @@ function evaluateWrite(
 ): Evaluated {
   const { op } = request;
   const seen = current.value;
-  // Replicas keep the highest timestamp, so this write's must exceed the current version's to preserve Paxos's order.
+  // Replicas use last-writer-wins, so give this write a later timestamp than the version it replaces.
   const time = Math.max(ballotTime(ballot), current.stamp[0] + 1);
   if (op.f === 'update') {
     const made = changedVersion(step, request, op, current, time);

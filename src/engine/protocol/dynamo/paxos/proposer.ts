@@ -201,7 +201,8 @@ function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal)
 }
 
 /**
- * Called once a majority has stored a commit. If the commit was another operation's, the proposer starts a new ballot.
+ * Called once a majority has stored a commit. Replies if the commit included this request, and otherwise retries with a
+ * new ballot.
  */
 function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal): void {
   const reply = decidedReply(results, proposer.request.id);
@@ -218,7 +219,10 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
   out.respond(operation, { ...reply, answeredBy: proposer.answered });
 }
 
-/** Handles a rejection, which aborts a prepare round at once, but a propose round only if no majority is possible. */
+/**
+ * Handles a rejection. A prepare round aborts at once; a propose round aborts only when it can no longer reach a
+ * majority.
+ */
 function onReject(
   step: DynamoStep,
   proposer: Proposer,

@@ -47,7 +47,10 @@ export type PaxosMessage = Header &
       }
     /** Rejects a Prepare or Propose message, because the acceptor has already promised the higher ballot `promised`. */
     | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
-    /** `missed` is the latest committed proposal if an acceptor may lack it, else null. It is applied before the read. */
+    /**
+     * `missed` is a committed proposal that the acceptor may lack and must apply before it reads. Null if there is
+     * none.
+     */
     | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
@@ -114,7 +117,7 @@ export interface Delivery {
 
 export interface PaxosState {
   readonly acceptors: Map<Key, Acceptor>;
-  /** By key: the highest ballot that this replica has used (persisted) or has seen in a rejection. */
+  /** The highest ballot per key that this replica has used or seen in a rejection. Ballots it used are persisted. */
   readonly highest: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;
   readonly deliveries: Map<VersionId, Delivery>;

@@ -27,8 +27,8 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
 }
 
 /**
- * True if the receiver writes the version in this message to its store. It does so for a commit, and for a read, which
- * can carry a commit that it missed. Accepting a proposal stores no version.
+ * True if the receiver stores the version in this message. Commits are stored, and so are missed commits piggybacked on
+ * reads; proposals are not.
  */
 export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';
