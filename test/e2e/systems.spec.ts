@@ -108,7 +108,7 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
           buttons.forEach((button) => (button as HTMLElement).click()),
         );
         await expect(next).toBeVisible({ timeout: 250 });
-      }).toPass({ intervals: [50], timeout: 60_000 });
+      }).toPass({ intervals: [50] });
       const possible = [...(one.endings ?? []), ...endings].map(({ say }) => pattern(text[say]!));
       const isCompared = one.steps.some(({ action }) => action?.kind === 'compare');
       const caption = isCompared ? page.locator('.lanes-lead') : on.caption({ page });

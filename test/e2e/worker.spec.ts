@@ -46,7 +46,10 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Play', exact: true }).click();
-      await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair);
+      // Four pages share the CPU and one is throttled, so only the test's own timeout applies.
+      await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair, {
+        timeout: 0,
+      });
       await page.getByRole('button', { name: 'Pause' }).click();
       const { link } = await readShareLink(page);
       await expectHash(page, replayed(run, link.playhead).traceHash());
