@@ -16,12 +16,15 @@ const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
 );
 
 /** Radius of the clickable circle around a client's marker, in drawing units. */
-const HIT_RADIUS = 1.3;
+export const HIT_RADIUS = 1.3;
+/** Radius of the dot that marks a client's location, in drawing units. */
+export const FOOT_RADIUS = 0.17;
 
 /** The centre of a client's button, which covers both its marker (`pin`) and its map location (`foot`). */
 function buttonCentreOf(foot: Point, pin: Point, unit: number): Point {
+  const [dot, hit] = [FOOT_RADIUS * unit, HIT_RADIUS * unit];
   const middle = (from: number, to: number): number =>
-    (Math.min(from, to - HIT_RADIUS * unit) + Math.max(from, to + HIT_RADIUS * unit)) / 2;
+    (Math.min(from - dot, to - hit) + Math.max(from + dot, to + hit)) / 2;
   return { x: middle(foot.x, pin.x), y: middle(foot.y, pin.y) };
 }
 

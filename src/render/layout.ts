@@ -11,7 +11,7 @@ import type { Marker } from './fit.ts';
 import { grown, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { PROJECTIONS } from './projection.ts';
-import { signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
+import { CASING, signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
 import type { SignSize } from './sign-box.ts';
 import { buttonCentre, withFlags } from './tags.ts';
 import { textWidth } from './text-width.ts';
@@ -348,7 +348,14 @@ export const layOut = (
     const smaller = at(share);
     if ((smaller.buried - best.buried || smaller.hidden - best.hidden) < 0) best = smaller;
   }
-  const { project, around, signs } = best;
+  const { project, signs } = best;
+  // On a crowded map a label may find no free place. A client's marker is smaller, so it moves out from under it.
+  const covering = [
+    ...overlays,
+    ...signs.map(({ rect }) => grown(rect, CASING * best.around.unit)),
+  ];
+  const people = clearPins(best.around.people, { ...best.around, overlays: covering });
+  const around = { ...best.around, people };
   const sea = atlas.sea && project(atlas.sea);
   const tag = (text?: string) => ({ width: tagWidth(around, text), height: tagHeight(around) });
   const flags = { named: tag(texts.find((text) => text.tag)?.tag), bare: tag() };

@@ -5,6 +5,9 @@ import type { Point, Rect } from './geometry.ts';
 import type { LayoutKind, PresenterScale, SignBox, SignText, ViewportSize } from './layout.ts';
 import { textWidth } from './text-width.ts';
 
+/** Width of the frame drawn around a label, in drawing units. */
+export const CASING = 0.1;
+
 interface Measures {
   readonly name: number;
   readonly value: number;

@@ -23,14 +23,11 @@ export function OptionSelect(props: { readonly control: Control; readonly label?
           —
         </option>
       )}
-      {control.options.map((option) => {
-        const { name, gloss } = labelOf(shell, control, option);
-        return (
-          <option key={option.id} value={option.id}>
-            {gloss && control.slider === null ? `${name}: ${gloss}` : name}
-          </option>
-        );
-      })}
+      {control.options.map((option) => (
+        <option key={option.id} value={option.id}>
+          {labelOf(shell, control, option).name}
+        </option>
+      ))}
     </select>
   );
 }

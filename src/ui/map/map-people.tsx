@@ -1,3 +1,4 @@
+import { FOOT_RADIUS, HIT_RADIUS } from '../../render/clear-pins.ts';
 import type { PersonModel } from '../../render/map-model.ts';
 import type { MapLayout, PersonSpot } from '../../render/layout.ts';
 import { AS_BUTTON, AS_IMAGE } from './roles.ts';
@@ -81,10 +82,10 @@ export function MapPeople({
           <circle className="map-person-over" cx={over.x} cy={over.y} r={1.1 * layout.unit} />
         )}
         {onEnter && (
-          <circle className="map-person-hit" cx={pin.x} cy={pin.y} r={1.3 * layout.unit} />
+          <circle className="map-person-hit" cx={pin.x} cy={pin.y} r={HIT_RADIUS * layout.unit} />
         )}
         <path className="map-person-stem" d={`M${foot.x} ${foot.y}L${pin.x} ${pin.y}`} />
-        <circle className="map-person-foot" cx={foot.x} cy={foot.y} r={0.17 * layout.unit} />
+        <circle className="map-person-foot" cx={foot.x} cy={foot.y} r={FOOT_RADIUS * layout.unit} />
         {shape === 'square' ? (
           <rect
             className="map-person-pin"

@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'react';
 import type { SignModel } from '../../render/map-model.ts';
+import { grown } from '../../render/geometry.ts';
+import type { Rect } from '../../render/geometry.ts';
 import { ageLine, letterIn } from '../../render/age-line.ts';
 import { tagType, tagWidth } from '../../render/layout.ts';
-import { LAMP_STEP } from '../../render/sign-box.ts';
+import { CASING, LAMP_STEP } from '../../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../../render/layout.ts';
 import { piecesOf } from '../../render/flap.ts';
 import { textWidth } from '../../render/text-width.ts';
@@ -205,10 +207,7 @@ export function SignBoard({
     >
       <rect
         className="map-board-casing"
-        x={x - 0.1 * unit}
-        y={y - 0.1 * unit}
-        width={width + 0.2 * unit}
-        height={height + 0.2 * unit}
+        {...grown({ x, y, width, height }, CASING * unit)}
         rx={0.3 * unit}
       />
       <path
@@ -317,7 +316,6 @@ export function MapSigns({
     const sign = signs.find(({ host }) => host === box.host);
     if (!sign) return null;
     const [node, foot] = box.stem;
-    const focus = { x: box.rect.x - 5, y: box.rect.y - 5 };
     const faded = sign.dimmed || dimmed.has(sign.host);
     return (
       <g
@@ -345,13 +343,7 @@ export function MapSigns({
         />
         <circle className="map-sign-hit" cx={node.x} cy={node.y} r={0.9 * unit} />
         <SignBoard box={box} sign={sign} layout={layout} />
-        <rect
-          className="map-focus-ring"
-          {...focus}
-          width={box.rect.width + 10}
-          height={box.rect.height + 10}
-          rx={7}
-        />
+        <rect className="map-focus-ring" {...focusRingOf(box.rect, layout)} rx={7} />
       </g>
     );
   });
@@ -393,4 +385,11 @@ export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: Readon
       )}
     </g>
   ));
+}
+
+/** The focus ring lies 5 px outside the label, or nearer where the edge of the map would cut it off. */
+function focusRingOf(rect: Rect, { width, height }: MapLayout): Rect {
+  const [right, bottom] = [rect.x + rect.width, rect.y + rect.height];
+  const gap = Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom));
+  return grown(rect, gap);
 }

@@ -61,7 +61,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
       {choices.options.length === 0 ? (
         <p className="choice-fixed">{gloss}</p>
       ) : choices.options.length > BUTTONS_MAX ? (
-        <OptionSelect control={choices} label={label} />
+        <ManyChoices control={choices} label={label} />
       ) : (
         <Choices control={choices} label={label} />
       )}
@@ -122,6 +122,18 @@ function Choices({ control, label }: { readonly control: Control; readonly label
         })}
       </div>
     </fieldset>
+  );
+}
+
+/** A dropdown for more choices than fit as buttons, with the chosen one explained beside it. */
+function ManyChoices({ control, label }: { readonly control: Control; readonly label: string }) {
+  const shell = useShell();
+  const chosen = useOptionInForce(control);
+  return (
+    <div className="choice-many">
+      <OptionSelect control={control} label={label} />
+      <span>{chosen && labelOf(shell, control, chosen).gloss}</span>
+    </div>
   );
 }
 

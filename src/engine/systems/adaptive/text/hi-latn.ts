@@ -116,7 +116,7 @@ export const text = {
   // Labels on the map and on the clients' phone screens.
   'cut.delhi-unheard': 'Delhi se jaane wala traffic',
   'value.shop.price': '₹#',
-  'read.shop.price': 'Daam dekhiye',
+  'read.shop.price': 'Dekhiye',
   'write.shop.price': '₹# kijiye',
   'noun.shop.price': 'naya daam|naye daam',
 };
