@@ -382,7 +382,7 @@ describe('validation of adaptive policy settings', () => {
     });
   });
 
-  test('rejects a switch to Raft, whether scripted or made during a run, while a policy rule sets consistency levels', () => {
+  test('rejects a scripted or manual switch to Raft if a policy rule sets consistency levels', () => {
     const toRaft: Intervention = { kind: 'switch', at: ms(500), service: 'main', mode: 'cp' };
     expect(problemOf(runWith({ rules: [SILENT] }, [toRaft]))?.parameters['how']).toBe('no-levels');
     expect(createSimulation(runWith({ rules: [SILENT] })).intervene(toRaft)).not.toBeNull();

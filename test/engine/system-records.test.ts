@@ -179,7 +179,7 @@ describe('the message shown at the end of a case study’s run', () => {
     },
   );
 
-  test('the demo’s own ending is shown if its condition holds, and otherwise the case study’s ending is shown', () => {
+  test('a demo ends with its own caption if that caption’s condition holds, and otherwise with the default caption', () => {
     expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);
     expect(endingOf({ endings }, tried, { n: 0 })).toEqual(['none']);
     expect(endingOf({}, tried, { n: 0 })).toEqual([]);

@@ -182,7 +182,7 @@ test('a tap near a link selects it, and a tap on empty map does not', () => {
   expect(onCable).toHaveBeenCalledTimes(1);
 });
 
-test('Enter on a link offers its action, a second Enter runs it, and Escape dismisses it', async () => {
+test('Enter on a network link shows a button for it, a second Enter presses that button, and Escape hides it', async () => {
   const user = userEvent.setup();
   const act = vi.fn();
   await opened.load();

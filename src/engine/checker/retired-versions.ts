@@ -30,8 +30,7 @@ export interface RetirementProof {
 }
 
 /**
- * A placeholder for a discarded version that needs no proof, because its write failed or it predates the last
- * violation.
+ * Used for a discarded version that was not overwritten: its write failed, or the checker restarted after a violation.
  */
 export const NO_PROOF: RetirementProof = {
   newer: 0,

@@ -82,8 +82,7 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Blame the setting after the longest valid prefix of the list. An earlier setting that is invalid alone may be
-    // made valid by a later one.
+    // A later setting can make an earlier one valid, so report the last setting that turned a valid list invalid.
     const at = settings.findLastIndex((_, before) => !wrongWith(before));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }

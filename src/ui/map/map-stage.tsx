@@ -48,7 +48,7 @@ export interface MapStageProps {
   /** Enlarges the map's labels for presenter view. */
   readonly room?: PresenterScale;
   readonly view?: MapViewTransform;
-  /** Called at most once a frame when a gesture or the focus moves the map. If absent, the view is fixed. */
+  /** Called at most once a frame when a gesture or keyboard focus moves the map. If absent, the view is fixed. */
   readonly onView?: (view: MapViewTransform) => void;
   readonly wholeMap?: string;
   /** Faint label on the sea, omitted during a partition and on phones. */

@@ -10,7 +10,7 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** For each this many operations in the run, wait 1 ms between run summaries, within the bounds above. */
+/** The interval between run summaries, in ms, is the number of operations in the run divided by this. */
 const OPERATIONS_PER_MS = 60;
 
 /**

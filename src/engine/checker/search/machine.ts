@@ -3,6 +3,7 @@
  * arguments and result, so identical operations share one action.
  */
 
+/** Returned in place of the next state when an action cannot be applied. */
 export const IMPOSSIBLE = -1;
 
 export interface Machine {
