@@ -305,7 +305,7 @@ function arrange(
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
-        host !== sign.host && overlaps(buttonCentre(sign, unit), squareAround(node, 0.4 * unit)),
+        host !== sign.host && overlaps(buttonCentre(sign, around), squareAround(node, 0.4 * unit)),
     ),
   ).length;
   const hidden = signs.reduce(

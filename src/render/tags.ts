@@ -1,7 +1,7 @@
 /** Places tags: small badges attached to a replica's value label on the map, such as "leader" or a queue length. */
 import { clashesOf } from './clear-signs.ts';
 import type { Surroundings } from './clear-signs.ts';
-import { squareAround } from './geometry.ts';
+import { grown, squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
 import type { SignBox, ViewportSize } from './layout.ts';
 
@@ -50,10 +50,17 @@ export function tagSpot(
   return spots.reduce((best, spot) => (spot.cost < best.cost ? spot : best));
 }
 
+/** The focus ring lies 5 px outside the label, or nearer where the edge of the map would cut it off. */
+export function focusRingOf(rect: Rect, { width, height }: ViewportSize): Rect {
+  const [right, bottom] = [rect.x + rect.width, rect.y + rect.height];
+  return grown(rect, Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom)));
+}
+
 /** A small square at the centre of a replica's map button. Assistive tools click there, so nothing may cover it. */
-export function buttonCentre({ rect, stem: [node] }: Omit<SignBox, 'flag'>, unit: number): Rect {
+export function buttonCentre(sign: Omit<SignBox, 'flag'>, around: Surroundings): Rect {
+  const [rect, node, { unit }] = [focusRingOf(sign.rect, around), sign.stem[0], around];
   const middle = (from: number, length: number, at: number): number =>
-    (Math.min(from - 5, at - 0.9 * unit) + Math.max(from + length + 5, at + 0.9 * unit)) / 2;
+    (Math.min(from, at - 0.9 * unit) + Math.max(from + length, at + 0.9 * unit)) / 2;
   return squareAround(
     { x: middle(rect.x, rect.width, node.x), y: middle(rect.y, rect.height, node.y) },
     2,
@@ -69,7 +76,7 @@ export function withFlags(
   around: Surroundings,
   sizes: { readonly named: ViewportSize; readonly bare: ViewportSize },
 ): SignBox[] {
-  const boards = signs.flatMap((sign) => [sign.rect, buttonCentre(sign, around.unit)]);
+  const boards = signs.flatMap((sign) => [sign.rect, buttonCentre(sign, around)]);
   return signs.map((sign) => {
     const named = tagSpot(sign.rect, sizes.named, around, boards);
     const { rect } = named.isFree ? named : tagSpot(sign.rect, sizes.bare, around, boards);

@@ -165,7 +165,7 @@ export interface Kind {
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
-  /** Says which limit made `change` refuse a change. Null means that the balance was too low. */
+  /** Says which limit made `change` refuse. If this is absent or returns null, the balance was too low. */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
    * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the

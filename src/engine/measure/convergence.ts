@@ -1,6 +1,6 @@
 /**
  * Measures how long replicas take to converge: all live ones must catch up with the data that existed when the last
- * fault ended. In a run without faults, timing starts 10 s before the end.
+ * fault ended, and no fault may remain. If no fault has ended, timing starts 10 s before the end of the run.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';

@@ -17,6 +17,7 @@ export const en = {
     addSite: 'Another data centre',
     remove: (p: P<'name'>) => `Remove ${p.name}`,
     roundTrips: 'Round trips, ms',
+    warnings: 'Warnings',
     within: (p: P<'name'>) => `Round trip within ${p.name}`,
     between: (p: P<'a' | 'b'>) => `Round trip ${p.a}–${p.b}`,
     paste: 'Paste a table of round trips, or edit below',

@@ -14,6 +14,7 @@ export const hiLatn: DecideMessages = {
     addSite: 'Ek aur data centre',
     remove: (p) => `${p.name} ko hataiye`,
     roundTrips: 'Round trips, ms',
+    warnings: 'Warnings',
     within: (p) => `${p.name} ke andar ka round trip`,
     between: (p) => `${p.a}–${p.b} ka round trip`,
     paste: 'Round trips ki table paste kijiye, ya neeche bhariye',

@@ -14,6 +14,7 @@ export const hi: DecideMessages = {
     addSite: 'एक और डेटा सेंटर',
     remove: (p) => `${p.name} को हटाइए`,
     roundTrips: 'Round trip, ms',
+    warnings: 'चेतावनियाँ',
     within: (p) => `${p.name} के अंदर का round trip`,
     between: (p) => `${p.a}–${p.b} का round trip`,
     paste: 'Round trip की टेबल पेस्ट कीजिए, या नीचे भरिए',

@@ -2,13 +2,18 @@ import type { Control } from '../../store/run/choices.ts';
 import { useShell } from './context.ts';
 import { choose, labelOf, useOptionInForce } from './controls.ts';
 
-export function OptionSelect(props: { readonly control: Control; readonly label?: string }) {
+export function OptionSelect(props: {
+  readonly control: Control;
+  readonly label?: string;
+  readonly describedBy?: string;
+}) {
   const { control, label } = props;
   const shell = useShell();
   const chosen = useOptionInForce(control);
   return (
     <select
       aria-label={label}
+      aria-describedby={props.describedBy}
       value={chosen?.id ?? ''}
       onChange={({ target }) =>
         choose(

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import type { SignModel } from '../../render/map-model.ts';
 import { grown } from '../../render/geometry.ts';
-import type { Rect } from '../../render/geometry.ts';
 import { ageLine, letterIn } from '../../render/age-line.ts';
 import { tagType, tagWidth } from '../../render/layout.ts';
 import { CASING, LAMP_STEP } from '../../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../../render/layout.ts';
 import { piecesOf } from '../../render/flap.ts';
+import { focusRingOf } from '../../render/tags.ts';
 import { textWidth } from '../../render/text-width.ts';
 import { LagBar, StatusLines } from './map-lag.tsx';
 import { motion } from './motion.ts';
@@ -385,11 +385,4 @@ export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: Readon
       )}
     </g>
   ));
-}
-
-/** The focus ring lies 5 px outside the label, or nearer where the edge of the map would cut it off. */
-function focusRingOf(rect: Rect, { width, height }: MapLayout): Rect {
-  const [right, bottom] = [rect.x + rect.width, rect.y + rect.height];
-  const gap = Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom));
-  return grown(rect, gap);
 }

@@ -56,7 +56,7 @@ function appliedOnce(
 
 /**
  * The voters in the scenario's last membership request. Null if that request may not take effect: a host was down or
- * paused when it was made, or a crash or leadership transfer followed.
+ * paused when it was made, or a crash or leadership transfer followed. An older request may then win.
  */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();

@@ -118,7 +118,7 @@ function usePlaces(
   const key = JSON.stringify([taken, queued, shapes]);
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
-    plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout.unit)]));
+    plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout)]));
     // Keep badges off the centre of each client's pin, so that the pin stays clickable.
     plates.push(
       ...layout.people.map(({ pin, foot }) =>

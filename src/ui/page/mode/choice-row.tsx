@@ -128,11 +128,12 @@ function Choices({ control, label }: { readonly control: Control; readonly label
 /** A dropdown for more choices than fit as buttons, with the chosen one explained beside it. */
 function ManyChoices({ control, label }: { readonly control: Control; readonly label: string }) {
   const shell = useShell();
+  const gloss = useId();
   const chosen = useOptionInForce(control);
   return (
     <div className="choice-many">
-      <OptionSelect control={control} label={label} />
-      <span>{chosen && labelOf(shell, control, chosen).gloss}</span>
+      <OptionSelect control={control} label={label} describedBy={gloss} />
+      <span id={gloss}>{chosen && labelOf(shell, control, chosen).gloss}</span>
     </div>
   );
 }

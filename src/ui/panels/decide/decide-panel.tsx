@@ -84,7 +84,7 @@ function Decide(props: {
       )}
       {!problem && warnings.length > 0 && (
         <div className="decide-warnings">
-          <Scrolling label={text.answers.roundTrips}>
+          <Scrolling label={text.answers.warnings}>
             {rendered(bullets(warnings.map((one) => decisionNoteText(text, one))))}
           </Scrolling>
         </div>
