@@ -22,7 +22,9 @@ export function StoryCard() {
   const isRoom = useScreen(({ room }) => room);
   const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  if (!says || !system) return <StoryLinks />;
+  // The links keep their parent and key when the rest of the card loads, so that they keep the focus and a click.
+  const links = <StoryLinks key="links" />;
+  if (!says || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;
   return (
     <section className="system-story" aria-label={says.tries}>
@@ -44,7 +46,7 @@ export function StoryCard() {
           <TryCaption says={says} tries={tries} />
         </>
       )}
-      <StoryLinks />
+      {links}
     </section>
   );
 }
