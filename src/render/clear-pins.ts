@@ -8,7 +8,7 @@ type PinSurroundings = Pick<MapLayout, 'width' | 'height' | 'unit' | 'nodes' | '
 const RADIUS = 0.8;
 const DIRECTIONS = 12;
 /** Candidate offsets of a client's pin from its default position, in drawing units, nearest first. */
-const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
+const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4, 5.5, 7].flatMap((far) =>
   Array.from({ length: DIRECTIONS }, (_, i) => ({
     x: far * Math.cos((2 * Math.PI * i) / DIRECTIONS),
     y: far * Math.sin((2 * Math.PI * i) / DIRECTIONS),
