@@ -141,7 +141,7 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
     const [a, b] = [sites[i]!.id, sites[row.indexOf(ms)]!.id];
     warnings.push({ kind: 'slow-within', parameters: { a, b, within: row[i]!, ms } });
   }
-  const total = sites.reduce((sum, { replicas }) => sum + replicas, 0);
+  const total = sumBy(sites, ({ replicas }) => replicas);
   const half = sites.find(({ replicas }) => 2 * replicas === total);
   if (half) warnings.push({ kind: 'even-split', parameters: { a: half.id, total } });
   const decision = { ...rest, roundTripsMs, levels: [...new Set(rest.levels)] };

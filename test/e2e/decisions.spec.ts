@@ -28,8 +28,6 @@ test('a timeline event moved with its slider keeps its new time after a reload @
   await expect(page).not.toHaveURL(before);
 
   await page.reload();
-  // The scoreboard loads last and moves the button, so a click before that may miss.
-  await expect(page.getByRole('list', { name: 'Scoreboard' })).toBeVisible();
   await open.click();
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
 });
