@@ -1,7 +1,7 @@
-import { fireEvent, screen } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { builtInSystem, loadText } from '../../src/engine/internal.ts';
-import { renderApp } from './render-app.tsx';
+import { renderApp, renderStage } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { click, find, get, press } from './user.ts';
 
@@ -16,7 +16,7 @@ async function enter(house: RenderedApp): Promise<void> {
 
 const caption = (): string => document.querySelector('p.caption')?.textContent ?? '';
 
-/** Presses PageDown until the guided intro ends. Returns the captions shown, without repeats in a row. */
+/** Presses PageDown until the guided intro ends. Returns the captions shown, omitting consecutive duplicates. */
 function walk(house: RenderedApp): readonly string[] {
   const said: string[] = [];
   for (let presses = 0; house.state().openingStep !== 'end'; presses++) {
@@ -36,7 +36,7 @@ function walk(house: RenderedApp): readonly string[] {
 }
 
 describe('presenter view, operated with a presentation remote’s keys', () => {
-  it('the keys advance from free play through every demo step, and then through the guided intro @prove', async () => {
+  it('PageDown steps through the scripted payments, partition and mode changes, then the guided intro @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('PageDown');
@@ -106,7 +106,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 
-  it('the “next” key closes an open panel that cannot scroll any further @prove', async () => {
+  it('PageDown closes an open panel that cannot scroll any further @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     click('More');
@@ -162,6 +162,25 @@ it('presenter view steps from the guided intro to a case study’s demos, and th
   await screen.findByText(/^Next: Likes and lists\./);
   press('PageDown');
   house.until(({ scenario }) => scenario.name === 'merging');
+});
+
+it('presenter view does not offer a demo again after it was started from the case study’s panel @prove', async () => {
+  const house = await renderStage('trains');
+  await enter(house);
+  const text = await loadText('trains', 'en');
+  const [first, second] = builtInSystem('trains')!.tries!.map(({ id }) => text[`try.${id}`]!);
+  const panel = await house.openPanel('system');
+  fireEvent.click(await within(panel).findByRole('button', { name: new RegExp(first!) }));
+  await screen.findByText((shown) => shown.startsWith(`${first}. `));
+  // Each press skips one step of the demo, until the next demo is announced.
+  for (let presses = 0; !caption().startsWith('Next: '); presses++) {
+    expect(presses, caption()).toBeLessThan(20);
+    house.settle();
+    press('PageDown');
+    house.settle();
+    await act(() => vi.dynamicImportSettled());
+  }
+  expect(caption()).toBe(`Next: ${second}.`);
 });
 
 it('PageDown does not enter presenter view if the timeline has focus, Ctrl is held or the app is embedded', async () => {

@@ -1,6 +1,6 @@
 /**
- * Handles the Next key in presenter view. It steps through the guided intro, then through the run's events. When no
- * event is left, one press announces the next demo step and a second press performs it.
+ * Handles the Next key in presenter view. It steps through the guided intro, then through the run's events. After that,
+ * each step of the demo takes two presses: one to announce it and one to perform it.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/fault-status.ts';
@@ -50,10 +50,9 @@ export function nextDemoStep(
 export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
   const now = state.slice.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
-  // The tunable mode takes no part in the comparison of CP and AP.
+  // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
-  // `took` is the latency saved under the previous mode. An unchanged latency means that the new mode has no
-  // measurement yet.
+  // `took` holds the previous mode's latency. If the current latency equals it, the new mode has not been measured yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -71,7 +70,7 @@ function showNext(shell: PresenterShell): void {
   const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // A `system` step opens another case study with its own steps, so the list of performed steps starts over.
+    // A `system` step opens another case study, so clear the list of steps already shown.
     shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));
@@ -123,7 +122,17 @@ export function goBack({ app: { store, actions } }: PresenterShell): void {
 
 export function watchRun({ app: { store, actions }, screen }: PresenterShell): () => void {
   presenterStore.setState(INITIAL_STATE);
-  return store.subscribe((now, before) => {
+  // A demo started from a panel also counts as shown, so that the presenter's Next key does not offer it again.
+  const noteDemo = ({ showing }: Screen): void => {
+    const { shown } = presenterStore.getState();
+    const name = showing && nameOf({ kind: 'try', id: showing.id }, store.getState());
+    if (name && !shown.includes(name)) presenterStore.setState({ shown: [...shown, name] });
+  };
+  noteDemo(screen.getState());
+  const unwatchDemos = screen.subscribe(
+    (now, before) => now.showing !== before.showing && noteDemo(now),
+  );
+  const unwatchRun = store.subscribe((now, before) => {
     const stepped = now.timelineResults?.stepped;
     if (stepped && stepped !== before.timelineResults?.stepped) {
       const isEnd = stepped.at === null && stepped.direction > 0;
@@ -132,9 +141,13 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // Fewer interventions mean an undo or restart, so offer all demo steps again, unless a demo is playing.
+    // If an undo or restart has removed interventions, offer all demo steps again, unless a demo is playing.
     const isShown = screen.getState().showing?.over === false;
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       presenterStore.setState({ shown: [] });
   });
+  return () => {
+    unwatchDemos();
+    unwatchRun();
+  };
 }
