@@ -2,22 +2,23 @@ import { PAGES, PLAYGROUNDS, playgroundOf } from '../../../store/state/destinati
 import { isModeless } from '../../../store/state/panels.ts';
 import type { State } from '../../../store/state/state.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { BREAKPOINTS } from '../../base/breakpoints.ts';
+import { useBreakpoint } from '../../base/use-breakpoint.ts';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
 /** True if the map's Mumbai/India scenario toggle is reachable. On a small screen, any open panel covers it. */
-const hasMapSwitch = (state: State): boolean =>
+const hasMapSwitch = (state: State, isWide: boolean): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&
   state.comparedRuns.length === 0 &&
-  (state.panel === null || (isModeless(state.panel) && matchMedia(BREAKPOINTS.wide).matches));
+  (state.panel === null || (isModeless(state.panel) && isWide));
 
 export function Destinations() {
   const { navigation: text } = useMessages();
   const { openPanel, openPlayground } = useActions();
   const here = useDestination();
-  const onMap = useApp(hasMapSwitch);
+  const isWide = useBreakpoint('wide');
+  const onMap = useApp((state) => hasMapSwitch(state, isWide));
   return (
     <nav className="destinations" aria-label={text.label}>
       <NavigationLink

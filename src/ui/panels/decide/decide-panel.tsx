@@ -1,5 +1,5 @@
 /** The consistency-level advisor: inputs on the left, recommendation and results grid on the right. */
-import { useMemo, useState, useSyncExternalStore } from 'react';
+import { useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { DECISION_RUNS, DEFAULT_PRICES } from '../../../engine/internal.ts';
@@ -19,7 +19,6 @@ import { bullets, table } from '../../../report/report.ts';
 import { decisionText, encodeDecision } from '../../../store/jobs/decision-draft.ts';
 import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
-import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { useShell } from '../../base/context.ts';
 import { CopyField } from '../../base/copy-field.tsx';
 import { usePanelChunk } from '../../base/lazy.ts';
@@ -27,6 +26,7 @@ import { Panel } from '../../base/panel/panel.tsx';
 import { PrintedReport, rendered } from '../../base/report.tsx';
 import { saveFile } from '../../base/save-file.ts';
 import { linkTerms } from '../../base/terms.tsx';
+import { useBreakpoint } from '../../base/use-breakpoint.ts';
 import { Button, QuietButton } from '../../base/buttons.tsx';
 import { GridProgress } from '../grid/grid.tsx';
 import { usePageAddress } from '../share/page-address.ts';
@@ -53,12 +53,6 @@ export function DecidePanel() {
   );
 }
 
-function onResize(changed: () => void): () => void {
-  const query = matchMedia(BREAKPOINTS.narrow);
-  query.addEventListener('change', changed);
-  return () => query.removeEventListener('change', changed);
-}
-
 function Decide(props: {
   readonly text: DecideMessages;
   readonly says: GridMessages;
@@ -67,7 +61,7 @@ function Decide(props: {
   const { text, says, problems } = props;
   useState(openAddressed);
   usePausedRun();
-  const isWide = !useSyncExternalStore(onResize, () => matchMedia(BREAKPOINTS.narrow).matches);
+  const isWide = !useBreakpoint('narrow');
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
   const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);
   const { cells, done, status } = useStore(gridRuns.store);

@@ -3,7 +3,6 @@ import { choicesInView, optionInForce } from '../../../store/run/choices.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
-import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { useActions, useScreen, useShell, useMessages } from '../../base/context.ts';
 import type { ShellContext } from '../../base/context.ts';
 import { labelOf } from '../../base/controls.ts';
@@ -11,6 +10,7 @@ import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useSystemText } from '../../base/system.ts';
 import { linkTerms } from '../../base/terms.tsx';
+import { useBreakpoint } from '../../base/use-breakpoint.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { enterPresenterView } from '../presenter/presenter.ts';
 import { show } from './show.ts';
@@ -43,6 +43,8 @@ export function SystemPanel() {
   const { system } = shell;
   const { openPanel } = useActions();
   const isRoom = useScreen(({ room }) => room);
+  // On a small screen the map has no demo controls, so list the demos first in this panel.
+  const areDemosFirst = useBreakpoint('compact');
   if (!says) return null;
   const toRoom = () => {
     openPanel(null);
@@ -59,8 +61,6 @@ export function SystemPanel() {
       </ol>
     </>
   );
-  // On a small screen the map has no demo controls, so list the demos first in this panel.
-  const areDemosFirst = matchMedia(BREAKPOINTS.compact).matches;
   return (
     <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
       {areDemosFirst && demos}
