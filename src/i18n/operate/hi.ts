@@ -8,7 +8,7 @@ export const hi: OperateMessages = {
   measuring: 'यह रन नापा जा रहा है…',
   failed: 'नापना बीच में रुक गया। यह पैनल बंद करके फिर से खोलिए।',
   more: (p) => `और ${count(p.n)} बाकी`,
-  open: 'नक्शे पर खोलिए',
+  open: 'मैप पर खोलिए',
   stop: 'रोकिए',
   numberUpTo: (p) => `0 से ${count(p.most)} तक की संख्या लिखिए`,
   monitor: {

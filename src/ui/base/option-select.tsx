@@ -14,6 +14,7 @@ export function OptionSelect(props: {
     <select
       aria-label={label}
       aria-describedby={props.describedBy}
+      title={chosen && labelOf(shell, control, chosen).gloss}
       value={chosen?.id ?? ''}
       onChange={({ target }) =>
         choose(

@@ -47,9 +47,9 @@ export function positionToast(toast: HTMLElement): void {
   toast.style.translate = '';
   // On a phone the toast need not avoid map labels, because it sits over the caption.
   if (!matchMedia(BREAKPOINTS.wide).matches) {
-    // Stay below a shared run's banner, which has a button, and below a lesson's caption.
-    const minTop =
-      document.querySelector('.lent, .lesson-said')?.getBoundingClientRect().bottom ?? 0;
+    // Keep the toast below a lesson's caption and below the share link's banner, whose button it would cover.
+    const above = [...document.querySelectorAll('.lent, .lesson-said')];
+    const minTop = Math.max(0, ...above.map((one) => one.getBoundingClientRect().bottom));
     const { top } = toast.getBoundingClientRect();
     if (top < minTop) toast.style.translate = `0 ${minTop - top}px`;
     return;
