@@ -34,7 +34,7 @@ async function fromTarball(source: string): Promise<string> {
       cpSync(join(root, name), join(source, name), { recursive: true });
     const build = `import('./src/cli/bundle.mjs').then((m) => m.bundle('.', 'installed', process.argv[1]))`;
     await shellOrThrow(`node -e "${build}" "${source}/dist-cli"`, root);
-    // Use `true` as the script shell, because npm 10 runs `prepare` in spite of --ignore-scripts.
+    // npm 10 runs `prepare` despite --ignore-scripts. Setting the script shell to `true` makes it a no-op.
     await shellOrThrow('npm pack --ignore-scripts --script-shell true', source);
   }
   expect(readFileSync(join(source, TARBALL)).length).toBeLessThan(3_200_000);
@@ -109,6 +109,8 @@ describe.each(INSTALL_SOURCES)(
             expect(status, file).toBe(200);
           }
         },
+        // Silences npm’s warnings about the user’s own configuration, so that stderr holds only the server’s output.
+        { npm_config_loglevel: 'error' },
       );
       expect(stderr).toBe('');
     });
@@ -135,7 +137,7 @@ describe.each(INSTALL_SOURCES)(
       expect(JSON.parse(printed).traceHash).toBe(report.traceHash);
     });
 
-    test('a batch of runs completes, and its worker threads start no web server @prove', async () => {
+    test('a batch of runs, which uses worker threads, completes @prove', async () => {
       const printed = await shellOrThrow(
         `${direct} simulate mumbai --until 1s --runs 2 --json`,
         folder,

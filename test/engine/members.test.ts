@@ -42,7 +42,7 @@ test('the side of a partition with a majority of the voters is the available one
 });
 
 test.each(['joint', 'single-server'] as const)(
-  'with the %s method, a membership change moves the majority to the other side of the partition',
+  'a Raft membership change (method: %s) moves the majority to the other side of the partition',
   (membership) => {
     const raft = { members: [...SOUTH, 'bkc'], membership };
     const simulation = cutOff(raft, [members(ms(2000), ALL)]);
@@ -51,14 +51,14 @@ test.each(['joint', 'single-server'] as const)(
   },
 );
 
-test('a sole voter remains leader when all other replicas crash', () => {
+test('a sole Raft voter remains leader when all other replicas crash', () => {
   const others = ALL.filter((id) => id !== 'bkc');
   const silent = others.map((host): Intervention => ({ kind: 'crash', at: ms(3000), host }));
   const simulation = cutOff({}, [members(ms(2000), ['bkc']), ...silent]);
   const bkc = ALL.indexOf('bkc');
-  const { term } = simulation.facts(bkc)!;
-  const before = simulated(simulation.run, ms(3000));
-  expect(before.facts(bkc)).toMatchObject({ role: 'leader', term });
+  const before = simulated(simulation.run, ms(3000)).facts(bkc)!;
+  expect(before.role).toBe('leader');
+  expect(simulation.facts(bkc)).toMatchObject({ role: 'leader', term: before.term });
 });
 
 test('a membership change made during a run is applied, and replays identically', () => {

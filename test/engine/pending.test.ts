@@ -82,7 +82,7 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('checks the payment’s status only after 90, 180 and 360 s when it follows the schedule of NPCI, the UPI operator @prove', () => {
+  test('polls the payment’s status at 90, 180 and 360 s, then stops, under the schedule of NPCI (the UPI operator) @prove', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
@@ -117,7 +117,7 @@ describe('a client with a pending payment', () => {
     expect(at(run, 40).tally).toMatchObject({ pending: 0, paidLate: 5 });
   });
 
-  test('behaves identically in a clone of the run', () => {
+  test('behaves identically in a clone of the simulation', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     run.runUntil(s(20));
     const clone = run.clone();
@@ -145,6 +145,7 @@ test('a half-open circuit breaker rejects a second trial request while the first
   const run = begun([cut(2), pay(3), pay(11, 'kabir'), pay(13, 'divya', 'meera')], settings);
   expect(at(run, 14).banks.at(-1)!.breaker).toBe('half-open');
   expect(run.history.map(({ why }) => why)).toEqual([undefined, undefined, 'breaker-open']);
+  expect(run.history[1]!.outcome).toBeNull();
 });
 
 test('in a retry storm, a circuit breaker raises availability for unrelated payments @prove', () => {
@@ -277,7 +278,7 @@ test('a workload’s payees can be given by address prefix, and a prefix that ma
   expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
 });
 
-test('a scenario that predates payment status checks still produces the same trace hash @prove', () => {
+test('the `upi-evening` scenario keeps its recorded trace hash when payment status checks are off @prove', () => {
   const { checks: __, ...before } = upiEvening.services['switch']!;
   const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
   const run = createSimulation({ ...runWith([], [], scenario), seed: 1 }, { measured: false });

@@ -42,7 +42,7 @@ describe('checking a history file', () => {
     expect(histories[2]?.judged).toMatchObject({ line: 3, problem: { line: 3 } });
   });
 
-  test('infers the model from the format and allows rechecking under another model', async () => {
+  test('infers the data model from the file format and allows rechecking under another model', async () => {
     const judge = createHistoryCheck(openCheckHarness().open);
     const nil =
       '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]\n';
@@ -53,8 +53,8 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // The history reads nil after a write. Jepsen's model accepted that above, but the `register` model chosen here
-    // rejects it.
+    // The history reads nil after a write. Jepsen's model, used in the first check, allows that; the `register` model
+    // does not.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });
@@ -69,6 +69,7 @@ describe('checking a history file', () => {
     const { histories, counts } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 9_999, violated: 1 });
     expect(histories.length).toBeLessThan(2_000);
+    expect(histories.slice(0, -1).every(({ place }, i) => place === i)).toBe(true);
     expect(histories.at(-1)).toMatchObject({ place: 9_999, finding: 'violated' });
     // Results are batched into at most ten messages a second.
     expect(harness.heard.length).toBeLessThan(1_000);
@@ -87,7 +88,7 @@ describe('checking a history file', () => {
     expect(harness.closed()).toBe(harness.opened());
   });
 
-  test('reports the consistency models or invariants of the selected history', async () => {
+  test('selecting a register history shows its consistency verdicts, and selecting a bank history shows its invariant checks', async () => {
     const judge = createHistoryCheck(openCheckHarness().open);
     const bank =
       '{"id":"bank","model":"bank","init":{"a":5,"b":5},"events":[[0,"invoke","read",null],[0,"ok","read",{"a":5,"b":4}]]}';
@@ -154,7 +155,7 @@ describe('exporting the current run as a history file', () => {
   });
 
   test.each<WrittenFormat>(['jsonl', 'edn'])(
-    'the %s export matches the CLI’s output and gets the same verdict as the live checker @prove',
+    'the %s export matches the CLI’s output and gets the same verdict as the app’s live checker @prove',
     async (format) => {
       const { app, until: played, state } = openAppHarness();
       app.actions.openFile(JSON.stringify(run));
