@@ -41,7 +41,7 @@ const config: ViteUserConfig = {
     hookTimeout: 180_000,
     // Use all cores: Vitest's default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
-    // Keeps transformed modules on disk, since transforming them takes longer than most test files.
+    // Cache transformed modules on disk: for most test files, transforming takes longer than running them.
     experimental: { fsModuleCache: true },
     coverage: {
       include: ['src/engine/**/*.ts'],

@@ -11,7 +11,7 @@ const byTitle = (paths, titles, matching, others) => ({
   [others]: { paths, titles: `^(?!.*${titles})` },
 });
 
-/** The groups of Vitest tests in `npm run prove`. A file belongs to the group whose `paths` has its longest prefix. */
+/** The groups of Vitest tests in `npm run prove`. Files are assigned by the longest matching prefix in `paths`. */
 const VITEST = {
   ...byTitle(['test/swarm/swarm.test.ts'], 'is found', 'swarm-bugs', 'swarm-promises'),
   'swarm-changes': {

@@ -136,7 +136,7 @@ function randomRuns({ skip, runs }) {
   );
 }
 
-/** The test files that `paths` selects and `ending` matches. Without `paths`, returns [], which runs all test files. */
+/** Returns the test files that `paths` selects and `ending` matches. Without `paths`, returns [], meaning all files. */
 function filesAt(paths, ending) {
   if (!paths) return [];
   const files = readdirSync(join(root, 'test'), { recursive: true })

@@ -1,7 +1,6 @@
 /**
- * The default map: host positions, link curvature and value label placement. Names are ids; display names come
- * from the message catalogues. Links are modelled routes, not real cables. The coastline, in a separate file, is
- * (c) OpenStreetMap contributors, ODbL-1.0.
+ * The default map: host positions, link curvature and label placement. Links are modelled routes, not real cables. The
+ * coastline (a separate file) is (c) OpenStreetMap contributors, ODbL-1.0.
  */
 import { lakes, rings } from './mumbai-coast.json';
 
@@ -18,7 +17,7 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** The hosts on this landmass. If empty, the hosts of the landmass named in `follows` are used. */
+  /** The hosts on this landmass. If empty, it borrows the hosts of the landmass whose id is `follows`. */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }

@@ -7,8 +7,8 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * The CSP to send in a worker's response headers: a worker loaded by URL does not inherit the page's policy. A
- * `blob:` worker would inherit it, but Firefox then cannot load that worker's other scripts offline.
+ * A worker loaded by URL does not inherit the page's CSP, so it needs this header. A `blob:` worker would inherit it,
+ * but could not load its other scripts offline in Firefox.
  */
 export const WORKER_POLICY = "default-src 'none'; script-src 'self'";
 

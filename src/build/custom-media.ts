@@ -1,6 +1,6 @@
 /**
- * A PostCSS plugin that replaces `(--name)` in `@media` rules with the query of that name. Lightning CSS resolves
- * `@custom-media` only within one stylesheet, and scripts could not read those definitions.
+ * A PostCSS plugin that expands named breakpoints, such as `(--name)`, in `@media` rules. Standard `@custom-media` will
+ * not do: Lightning CSS limits it to one stylesheet, and scripts cannot read it.
  */
 export function customMedia(queries: Readonly<Record<string, string>>) {
   const media = (rule: { params: string }): void => {

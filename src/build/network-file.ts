@@ -1,4 +1,4 @@
-/** Serves the app's LAN URLs: a page opened at 127.0.0.1 needs them to share links with other devices. */
+/** Serves the app's LAN URLs, so that a page opened at 127.0.0.1 can build share links that work on other devices. */
 import type { Plugin } from 'vite';
 
 /** Endpoint that returns the page's LAN URLs as a JSON list. The URL most likely to be reachable comes first. */

@@ -1,12 +1,12 @@
-/** Adds an unsupported-browser notice to index.html, which would otherwise look frozen. It uses only ES5 and CSS 2. */
+/** Adds a notice to index.html for unsupported browsers, where the app would look frozen. Uses only ES5 and CSS 2. */
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
 
 const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
- * A script that removes the old-browser notice if the browser is recent enough. `toSorted` tests for ES2023. The CSS
- * tests cover the last required feature to ship in Chrome (`color-mix()`), Firefox (`:has()`) and Safari (`lh`).
+ * A script that removes the old-browser notice if ES2023 (`toSorted`) and the required CSS are supported. It tests the
+ * CSS feature that each browser added last: `color-mix()` in Chrome, `:has()` in Firefox, `lh` in Safari.
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');

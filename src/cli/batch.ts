@@ -25,8 +25,8 @@ export interface BatchReport {
 }
 
 /**
- * Warns that some runs skipped requests or hit a key's size limit. `runs` counts them; the other fields describe the
- * first such run.
+ * Warns that some runs skipped requests or hit a key's size limit. `runs` is the number of such runs; the other fields
+ * describe the first one.
  */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;

@@ -67,8 +67,8 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Any consistent system has an outage if enough links are cut. So an outage fails the command only if it was the only
-  // goal of the search.
+  // An outage fails the command only if it was the search's sole goal, because cutting enough links causes an outage in
+  // any consistent system.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

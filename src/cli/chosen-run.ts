@@ -28,7 +28,7 @@ export interface ChosenRun {
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
-  // Without `--mode`, keep the source run's mode only if there is no `--strategy`, which brings its own mode.
+  // `--mode` overrides the mode that `--strategy` sets, which overrides the source run's mode.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,

@@ -11,7 +11,7 @@ import { NPM_RUN, UsageError } from './usage.ts';
 import type { CommandPrefix } from './usage.ts';
 
 export interface SimulateOptions {
-  /** A built-in scenario's name, a file, a link or a bare fragment; null with --list or --help. */
+  /** A built-in scenario's name, a file, a share link or just its URL fragment. Null with --list or --help. */
   readonly what: string | null;
   readonly mode: Mode | null;
   /** Name of one of the scenario's alternative configurations; null if none was chosen. */

@@ -69,9 +69,8 @@ function filesOf(folder: string): Map<string, Served> {
 }
 
 /**
- * Creates a server (not yet listening) that preloads the whole folder, a few MB, and serves from memory. Requests
- * never touch the file system, which rules out path traversal. `network` returns the page's URLs for other
- * devices.
+ * Creates a server that is not yet listening. It loads the whole folder (a few MB) into memory, which rules out path
+ * traversal. `network` returns the URLs at which other devices can open the page.
  */
 export function pageServer(folder: string, network: () => readonly string[]): Server {
   const files = filesOf(folder);

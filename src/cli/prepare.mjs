@@ -19,8 +19,8 @@ const isInstallingOwnDependencies = () =>
   realpathSync(env.npm_config_local_prefix) === root;
 
 /**
- * Installs the build tools. `npm install -g git+URL` passes `-g` on to the install in its clone, which leaves the
- * clone without dependencies (npm/cli#8440).
+ * Installs the build tools. They are missing during `npm install -g git+URL`, because npm wrongly installs its
+ * temporary clone's dependencies globally (npm/cli#8440).
  */
 function installDependencies() {
   const options = ['--global=false', '--location=project', '--include=dev', '--ignore-scripts'];
@@ -32,8 +32,8 @@ function installDependencies() {
 }
 
 /**
- * `npm install -g git+URL` symlinks its clone into the global folder, unpacks the package through the link and
- * deletes the clone, leaving nothing installed (npm/cli#3692). Replaces the link with an empty folder.
+ * Replaces npm's symlink with an empty folder, to work around npm/cli#3692: `npm install -g git+URL` unpacks through a
+ * symlink to its clone and then deletes the clone, leaving nothing installed.
  */
 function unlinkClone() {
   const lib = process.platform === 'win32' ? '' : 'lib';

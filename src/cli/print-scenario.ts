@@ -9,7 +9,7 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // Omit `strategies` if the run has already applied one, or if they are invalid under the run's settings.
+  // Omit the named presets (`strategies`) if one is already applied, or if the run's settings make them invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -18,8 +18,8 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Adds or removes the current mode in each invariant's `promisedIn`, because the run's settings can change what the
- * mode guarantees.
+ * Adds or removes the current mode in each invariant's `promisedIn` (the modes that guarantee it), because the run's
+ * settings can change what that mode guarantees.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

@@ -10,7 +10,7 @@ export interface SwarmResult {
   readonly safetyViolations: number;
   readonly livenessFailures: number;
   readonly wallMs: number;
-  /** The failing run with the lowest seed. `link` has only the faults needed to reproduce it. */
+  /** The failing run with the lowest seed. `link` is a share link to it, shrunk to the faults that matter. */
   readonly firstFailure: {
     readonly seed: number;
     readonly promise: string;
@@ -24,7 +24,7 @@ export interface SwarmRequest {
   readonly runs: number;
   /** If set, check only this property: the one that the injected bug violates. */
   readonly only: string | undefined;
-  /** Whether to build a replay link for the first failing run. Optional, because shrinking its faults first is slow. */
+  /** Whether to build a share link to the first failing run. This is slow, because the run is shrunk first. */
   readonly links: boolean;
 }
 
@@ -58,7 +58,10 @@ export async function swarmOf(request: SwarmRequest, untilFound: boolean): Promi
   };
 }
 
-/** Returns a link to the minimised failing run, opening at its first linearizability violation or its end. */
+/**
+ * Returns a share link to the minimised failing run. It opens at the first linearizability violation, if any, or else
+ * at the end.
+ */
 function linkOf(breach: SwarmFailure): string | null {
   const run = shrinkFailure(breach);
   const simulation = createSimulation(run);

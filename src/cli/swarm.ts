@@ -26,7 +26,7 @@ const OPTIONS = {
 } as const;
 
 const RUNS = 1000;
-/** Default number of seeds per bug for `--table`, both with and without the bug. */
+/** Default number of seeds that `--table` runs with each bug, and again without it. */
 const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
 /** Options that apply only to randomly generated systems, not to one given with `--scenario`. */
@@ -77,7 +77,7 @@ export async function swarm(
     );
     return bugTable(bugs, from, runs, json, words);
   }
-  // Generate the faults suited to the chosen bug. `--sound` keeps those faults but leaves the bug out.
+  // Use the faults that best expose the chosen bug. `--sound` runs the same faults without the bug.
   const injectBug = bug !== undefined && !values.sound;
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);

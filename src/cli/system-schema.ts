@@ -15,7 +15,7 @@ const unique = (nodes: readonly Node[]): Node[] => [
   ...new Map(nodes.map((node) => [JSON.stringify(node), node])).values(),
 ];
 
-/** Merges union alternatives that differ only in `measure` into one, with an enum of the names. */
+/** Merges union alternatives that differ only in their `measure` field, which becomes an enum. */
 function mergedByMeasure(options: readonly Node[]): Node[] {
   const groups = new Map<string, { option: Node; fields: Node; names: unknown[] }>();
   for (const option of options) {

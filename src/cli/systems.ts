@@ -111,7 +111,7 @@ export async function systems(
   };
 }
 
-/** The default label of an expected result (claim): its metric's name, then its strategy and scenario variant. */
+/** The default label of an expected result (claim): the metric's name, then the configuration it is measured in. */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,

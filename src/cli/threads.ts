@@ -13,8 +13,8 @@ interface Share<Input> {
 }
 
 /**
- * Returns an ordered parallel map that runs `work` on worker threads. A thread stops if `hear` returns true for its
- * result. Call this last in a module: workers do their work inside the call.
+ * Creates a function that runs `work` on worker threads and returns the results in order. Call `onThreads` last in a
+ * module, because each worker does all its work inside that call.
  */
 export function onThreads<Input, Result>(
   role: string,

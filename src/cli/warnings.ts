@@ -58,7 +58,7 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Turn off `--as-shipped` (real databases' defaults), so that only the scenario's own consistency levels remain.
+  // Turn `--as-shipped` off here, so that only the consistency levels set by the scenario cause a warning.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

@@ -181,7 +181,7 @@ export interface Reply {
   readonly limit?: number;
 }
 
-/** What a message is for. The class sets its shape on the map and is part of the key for its random delay and loss. */
+/** What a message is for. Its class sets its shape on the map, and helps to seed its random delay and loss. */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 export interface ProtocolTypes {
@@ -234,11 +234,11 @@ export type Input<T extends ProtocolTypes> =
       readonly kind: 'takeover';
       readonly now: Micros;
       readonly steady?: Micros;
-      /** The replicas that vote after this forced takeover of leadership. They include this replica. */
+      /** The voting replicas after the takeover, including this one. */
       readonly members: readonly ReplicaId[];
       /** Delay after the takeover before the new leader serves requests. */
       readonly delay: Micros;
-      /** Positive sequence number of the operator's request. A later request has a higher one. */
+      /** Sequence number of this takeover request. Always positive; later requests have higher numbers. */
       readonly order?: number;
       /** The highest epoch on any replica, which the new epoch must exceed. Each forced takeover starts an epoch. */
       readonly after?: number;
@@ -256,7 +256,7 @@ export type Input<T extends ProtocolTypes> =
       readonly to: ReplicaId;
       /** The voters after the leadership transfer, including `to`. */
       readonly members?: readonly ReplicaId[];
-      /** Positive sequence number of the operator's request. A later request has a higher one. */
+      /** Sequence number of this transfer request. Always positive; later requests have higher numbers. */
       readonly order: number;
     }
   | {
@@ -279,8 +279,8 @@ export type Input<T extends ProtocolTypes> =
 export interface Out<T extends ProtocolTypes> {
   send(to: ReplicaId, message: T['Message']): void;
   /**
-   * Starts or restarts a timer without waiting for the disk. The delay is uniform in [min, max]. If `mean` is given, it
-   * is instead `min` plus an exponential delay, capped at `max`.
+   * Starts or restarts a timer, without waiting for the disk. The delay is random within [min, max]: uniform by
+   * default, or `min` plus an exponential draw if `mean` is given.
    */
   setTimer(timer: T['Timer'], min: Micros, max: Micros, mean?: Micros): void;
   cancelTimer(timer: T['Timer']): void;
@@ -314,7 +314,7 @@ export interface ReplicaFacts {
   readonly hints: number;
 }
 
-/** A stored version or hint, in the protocol-independent form that the measures use. */
+/** A stored version or handoff hint, in a protocol-independent form for computing metrics. */
 export interface HeldVersion {
   readonly key: Key;
   readonly value: Value;
@@ -380,21 +380,24 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
   /** The reply to send when a full queue rejects this message; null for none. */
   refusal?(message: T['Message']): T['Message'] | null;
-  /** True if this message must never be duplicated, since one copy could be refused while the other takes effect. */
+  /**
+   * True if the network must never duplicate this message, since one copy of a request could be refused while the other
+   * is applied.
+   */
   once?(message: T['Message']): boolean;
   /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
   carries(message: T['Message']): readonly VersionId[];
   /** The client operation this message serves, or 0 (heartbeats, votes, background repair). */
   serves(message: T['Message']): OperationId;
   /**
-   * Optional shortcut for hashing a message into the run's trace. Returns the values of its top-level numeric fields in
-   * order, with `true` as 1. If it is absent or returns null, the hasher scans the fields itself.
+   * Speeds up trace hashing by listing a message's top-level numeric fields in order, with `true` as 1. If this method
+   * is absent or returns null, the hasher scans the fields itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
   /** True if this replica owns the key, as opposed to merely storing hints for it. */
   responsible(state: T['State'], key: Key): boolean;
-  /** The replicas that count towards a majority, as known here. Raft: the voters. Dynamo: the key's owners. */
+  /** The replicas that, in this replica's view, count towards a majority: Raft's voters or Dynamo's key owners. */
   deciders(state: T['State'], key: Key): VoterGroups;
   /** The value a key has on this replica (Raft: applied; Dynamo: local store). */
   held(state: T['State'], key: Key): Value;
@@ -405,8 +408,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Optional fast lookup of one key's entry in `versions`. */
   versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
   /**
-   * The hints that this replica stores, each with its intended owner. Raft has none, except for data still being
-   * carried over after a protocol switch.
+   * The hinted-handoff writes that this replica holds for other replicas. Under Raft, the only ones are data still
+   * being carried over after a protocol switch.
    */
   hintsFor(
     state: T['State'],

@@ -1,4 +1,4 @@
-/** A worker pool: assigns tasks in order, each to the first free worker. Imports none of the tasks' code. */
+/** A worker pool: assigns tasks in order, each to the first free worker. */
 import type { TaskAnswer, TaskInput, TaskListener, TaskName, TaskQuestion } from './tasks.ts';
 
 export type OpenTaskWorker = (

@@ -47,7 +47,10 @@ export type TaskInput<Name extends TaskName> = Parameters<(typeof TASKS)[Name]>[
 export type TaskResult<Name extends TaskName> =
   ReturnType<(typeof TASKS)[Name]> extends Iterable<infer Result> ? Result : never;
 
-/** Receives the `nth` result of the task with the index `task`. Tasks finish in any order. */
+/**
+ * Receives one result of a task. `task` is the task's index, and `nth` counts its results from 0. Tasks finish in any
+ * order.
+ */
 export type TaskListener<Name extends TaskName> = (
   result: TaskResult<Name>,
   task: number,

@@ -14,7 +14,7 @@ export function withWholeSteps(value: unknown): unknown {
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
 }
 
-/** For some operations, a `nil` result means "empty". Maps each model to that operation and its empty value. */
+/** By model: the operation whose `nil` result means "empty", and the empty value that `nil` stands for. */
 const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>> = {
   'kv-append': ['get', ''],
   set: ['read', []],

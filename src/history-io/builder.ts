@@ -74,7 +74,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** The error to throw if a history that began without invocation events turns out to contain one. */
+  /** Non-null while the history is assumed to have no invocation events. Thrown if that turns out to be wrong. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -196,8 +196,8 @@ export class HistoryBuilder {
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing`: the keys known to exist, and whether a write or a read proved it. `before`: by process, the key's
-    // entry in `existing` when the current operation began.
+    // `existing` holds the keys known to exist, and whether a write or a read showed it. When a process invokes an
+    // operation, `before` saves that key's entry.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -294,8 +294,8 @@ const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
 const asTransaction = (event: RecordedEvent): RecordedEvent => ({ ...event, f: 'txn' });
 
 /**
- * True if the history uses Jepsen's independent keys, where every value is a [key, value] pair. At least one invocation
- * must be unmistakably so: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r 1 nil]]]`.
+ * True if the history uses Jepsen's independent keys, where every value is a [key, value] pair. Needs at least one
+ * unambiguous invocation: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r 1 nil]]]`.
  */
 function isIndependent(events: readonly RecordedEvent[]): boolean {
   let isShown = false;

@@ -14,7 +14,7 @@ import { inputExcerpt } from './problem.ts';
 import { warning, Warnings } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
-/** True if any operation has a result. Under `cas-strict`, a failed cas counts as one. */
+/** True if any operation has a result. In the `cas-strict` model, a failed compare-and-set is also a result. */
 export const hasResults = ({ model, events }: RecordedHistory): boolean =>
   events.some(
     ({ type, f }) => type === 'ok' || (model === 'cas-strict' && type === 'fail' && f === 'cas'),
@@ -72,8 +72,8 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
 };
 
 /**
- * If this set or counter history is valid under eventual consistency, returns that weaker model. Otherwise returns
- * null.
+ * If a set or counter history is valid under its model's eventually consistent version, returns that weaker model.
+ * Otherwise null.
  */
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];

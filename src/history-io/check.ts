@@ -55,7 +55,10 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         | 'ambiguous'
         | 'unsettled'
         | 'behind';
-      /** The initial state used for the check. `assumed` repeats it if it had to be inferred from the history. */
+      /**
+       * `init` is the initial state used for the check. `assumed` is set only if that state was inferred from the
+       * history.
+       */
       readonly init: unknown;
       readonly assumed: { readonly value: unknown } | null;
       readonly judgement: Omit<Judgement, 'model'> & {
@@ -238,16 +241,16 @@ function withBestInitialState(
 }
 
 /**
- * Tries each of `values` as the history's initial value, and returns the one with which the history stays valid the
- * longest. `values` is ordered most likely first, and the earlier one wins a tie.
+ * Returns the initial value, among `values`, under which the history stays valid longest. On a tie the earlier value
+ * wins, since `values` is ordered most likely first.
  */
 function bestOf(history: RecordedHistory, values: readonly unknown[], options: JudgeOptions) {
   let best = values[0];
   let latest = -1;
   for (const init of values) {
     const found = judged({ ...history, init }, { ...options, explained: false });
-    // `until` counts the events before the first violation. An inconclusive check counts all events, so it ranks above
-    // any violation.
+    // Score this initial value by the number of events before the first violation. An inconclusive check gets the full
+    // score, so it beats any violation.
     const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
     if (until > latest || found.verdict === 'ok') best = init;
     latest = Math.max(latest, until);
@@ -318,7 +321,7 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
 const lineOf = (lines: readonly number[] | null, event: number | null): number | null =>
   lines === null || event === null ? null : lines[event]!;
 
-/** Binary search for the last event of the shortest prefix that violates `holds`. */
+/** Binary-searches the history's prefixes for the first event after which `holds` is false. */
 function firstBad(events: number, holds: (until: number) => boolean): number {
   let [good, bad] = [0, events];
   while (bad - good > 1) {

@@ -170,7 +170,7 @@ function namerOf(simulation: Simulation, names: TraceNames): Namer {
 
 function message(now: Micros, nameOf: Namer, { flight, endedAt, after }: Passage): TraceEvent[] {
   const { id, sentAt, serves, fate, death } = flight;
-  // A lost message is given the send time of its retransmission. Skip it if that time is still in the future.
+  // Skip a lost message that is still waiting to be resent. Its `sentAt` is the time of that future resend.
   if (sentAt > now) return [];
   const same = { name: nameOf(flight), cat: 'message', id, pid: PROCESS.messages, tid: 0 };
   const args = { serves, after: after ?? undefined, fate, death: death?.why };

@@ -115,7 +115,7 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // Without brackets the file holds a single history, so an error is fatal. Otherwise only the current history
+      // An error fails only the current history. If the file has no brackets, it is all one history, so the whole file
       // fails.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));

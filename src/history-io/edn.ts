@@ -17,7 +17,10 @@ export type Edn =
   | readonly Edn[]
   | { readonly [name: string]: Edn };
 
-/** An EDN symbol (an unquoted word). Outside Jepsen's error fields, it is probably a corrupted `nil` or keyword. */
+/**
+ * An EDN symbol (an unquoted word). Jepsen's error fields may contain symbols; anywhere else, one is probably a
+ * corrupted `nil` or keyword.
+ */
 export class BareWord {
   readonly word: string;
 
@@ -59,8 +62,8 @@ export class EdnText {
   private line: number;
   private counted = 0;
   /**
-   * After an incomplete value, parsing waits until the buffer is this long. Doubling it each time avoids quadratic
-   * work.
+   * If a value is incomplete, parsing is retried only once the buffer reaches this length. The length doubles with each
+   * retry, to avoid quadratic work.
    */
   private retryLength = 0;
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
@@ -133,7 +136,7 @@ export class EdnText {
     return this.atomically(() => ({ value: this.value(0) }));
   }
 
-  /** Runs `read`, but restores the position and returns null if the input runs out. */
+  /** Runs the parser function `read`. If the input ends too early, rewinds for a later retry and returns null. */
   private atomically<T>(read: () => T): T | null {
     const { at } = this;
     const size = this.text.length - at;
@@ -272,7 +275,7 @@ export class EdnText {
     return Object.fromEntries(fields);
   }
 
-  /** Consumes the bracket that closes the one at `from`, if it is next. Throws on a mismatch. */
+  /** Consumes a closing bracket if one is next. Throws unless it matches the opening bracket at position `from`. */
   private closed(from: number, depth: number): boolean {
     this.skip(depth + 1);
     const here = this.text[this.at];

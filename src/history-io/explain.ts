@@ -50,7 +50,7 @@ export interface Explanation {
   /** Index of the offending operation. `fine` lists the results that it could validly have returned. */
   readonly blame: number;
   readonly fine: readonly unknown[];
-  /** For a violation in a set or a counter: the element or total that was wrong. `flaw` says in what way. */
+  /** The wrong set element or counter total, if the violation concerns a set or a counter. */
   readonly value?: unknown;
 }
 
@@ -105,7 +105,7 @@ export function explainDivergence(
   return { ...explained(members, [], read, [], flaw, operationDescriber(operations)), value };
 }
 
-/** Explains a causal-consistency proof in which each transaction is a single operation. */
+/** Explains a causal-consistency violation in a history of single operations rather than transactions. */
 export const explainCausal = (
   proof: ModelProof,
   operations: readonly RecordedOperation[],

@@ -19,7 +19,7 @@ export interface InitialCandidates {
 export interface SuspectInitialValue {
   readonly key: string | null;
   readonly value: unknown;
-  /** True if this cannot be the key's initial value. The read then shows a bug in the system under test. */
+  /** True if `value` cannot be the key's initial value, so reading it shows a bug in the system under test. */
   readonly isRejected: boolean;
 }
 
@@ -73,8 +73,8 @@ export function initialCandidates(
 type KeysByValue = Map<string, Set<string | null>>;
 
 /**
- * Tracks the keys to which each value was written, and the keys from which it was read before being written there. Feed
- * it events in history order.
+ * Tracks which keys each value was written to, and detects reads of a value not yet written to that key. Events must be
+ * supplied in history order.
  */
 class Origins {
   private readonly given: KeysByValue = new Map();
@@ -114,8 +114,8 @@ class Origins {
   }
 
   /**
-   * Flags `value` as a doubtful initial value if it was written to another key before being read from this one. The
-   * store may have mixed up its keys.
+   * Flags `value` as a doubtful initial value of `key` if a read of `key` returned it only after it was written to
+   * another key. That suggests that the store mixed up its keys.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
@@ -180,7 +180,7 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   return [...all.values()];
 }
 
-/** The values (as JSON) that only failed writes tried to write. These are never candidate initial values. */
+/** The values (as JSON) for which every write failed. They are never candidates for the initial value. */
 function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();
@@ -192,7 +192,7 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // Ignore a failed cas: it may have failed because the register already held the value that it tried to write.
+    // Count only failed writes. A failed cas does not rule its value out as the initial one.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
@@ -221,8 +221,8 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
 }
 
 /**
- * To infer the initial balances, every subset of the transfers that overlap the first read is tried. The inference
- * gives up if more than this many overlap it.
+ * Give up inferring the initial balances if more than this many transfers overlap the first read, because every subset
+ * of them must be tried.
  */
 const DOUBTFUL = 3;
 
@@ -233,8 +233,8 @@ interface Transfer {
 }
 
 /**
- * Guesses the initial balances by undoing transfers from the first read's result. Earlier transfers are always undone;
- * each subset of the concurrent ones gives one candidate. Returns [null] if too many are concurrent.
+ * Guesses the initial balances by undoing transfers from the first read's result. Makes one guess per subset of the
+ * transfers that overlap that read, or returns [null] if too many overlap.
  */
 function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');

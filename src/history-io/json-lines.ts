@@ -37,8 +37,8 @@ export class JsonLines implements Notation {
   private isList = false;
   private readonly operations = new PorcupineHistory(this.loose);
   /**
-   * The error for the first line that could not be parsed. If the file has one event per line, the whole history is
-   * then rejected, because that line may have been one of its events.
+   * The file's first parse error. It invalidates a history given as one event per line, because an event may be
+   * missing.
    */
   private unread: ReadRecord | null = null;
 
@@ -78,7 +78,7 @@ export class JsonLines implements Notation {
     if (this.spread) this.spread.push(text);
     if (this.spread || REMARK.test(text)) return [];
     if (this.empty && /^\s*[[{]+\s*$/.test(text)) {
-      // This line opens a multi-line JSON document. Pad `spread` with empty lines so that line numbers still match.
+      // This line opens a multi-line JSON document. Start its buffer with blank lines to preserve line numbers.
       this.spread = [...Array.from({ length: line - 1 }, () => ''), text];
       this.empty = false;
       return [];
@@ -156,8 +156,8 @@ export class JsonLines implements Notation {
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;
-    // A record with no `id` or model is taken to be in Jepsen's format. `independent` is then left undefined, so that
-    // the builder detects whether the values are [key, value] pairs.
+    // Assume Jepsen's format if the record has no `id` or model. Leaving `independent` undefined then lets the builder
+    // detect whether the values are [key, value] pairs.
     const independent = 'id' in fields || isDeclared ? false : undefined;
     const said = { id, model: asked ?? model, init: begun, independent, isDeclared };
     try {
@@ -225,7 +225,7 @@ function parsed(text: string | null, line: number): unknown {
   return value;
 }
 
-/** Quotes integers outside the safe range, which JSON.parse would round. */
+/** Turns unsafe integers into strings, because JSON.parse would round them. */
 function exact(text: string): string {
   if (!/\d{16}/.test(text)) return text;
   return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+])-?\d{16,}(?![\d.eE])/g, (found) =>

@@ -111,8 +111,8 @@ export const isTransaction = (value: unknown): value is readonly Step[] =>
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
 /**
- * Returns null if the event fits the data model. Otherwise `expected` is the shape that its value should have, with
- * `expected: null` for an unknown operation.
+ * Checks an event against the data model, and returns null if it fits. Otherwise returns the `expected` shape of its
+ * value, or `{ expected: null }` if the model has no such operation.
  */
 export function misfit(
   model: RecordedModel,

@@ -77,8 +77,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // Numeric operation codes are assumed to follow Porcupine's example. If a read has a value or a write has none, the
-  // file must use other codes, so reject it.
+  // Numeric operation codes are assumed to match those in Porcupine's example. A read with a value, or a write without
+  // one, shows that they do not, so the file is rejected.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -124,10 +124,7 @@ interface Stated {
   readonly text: string;
   /** The parsed status; null if the field's value is not recognized. */
   readonly status: Status | null;
-  /**
-   * True if the field is a boolean. An ambiguous boolean, like `ok: false` on a read, is ignored when another field
-   * reports a failure or a missing key.
-   */
+  /** True if the field's value is a boolean, as in `ok: false`. */
   readonly isFlag: boolean;
   readonly isError: boolean;
 }
@@ -139,7 +136,8 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Two cases are ambiguous: `ok: false` on a read ("not found" or "no reply"), and a `found` field on a write.
+    // Two cases have an unknown status: a read with `ok: false`, which may mean "not found" or "no reply", and a write
+    // with a `found` field.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -165,7 +163,7 @@ function outcomeOf(
   return { status: 'unknown', ...(isAmbiguous && { ifAnswered: status }) };
 }
 
-/** `operationFields` are the operation's top-level fields, where some recorders put the status. */
+/** Parses an operation's result. Some recorders put the status at the top level, in `operationFields`. */
 export function answerOf(
   request: PorcupineRequest,
   output: unknown,

@@ -127,8 +127,8 @@ export class PorcupineHistory {
     const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, from, to, callLine, line }, at) => {
       const { f, asked, type, answered } = translated[at]!;
-      // An operation with an unknown outcome (`info`) never ends. Otherwise, a missing return time means that the
-      // operation had no effect, so it ends as soon as it is called.
+      // An operation with an unknown outcome (`info`) never ends. Any other operation without a return time had no
+      // effect, so it ends as soon as it is called.
       const end = type === 'info' ? null : (to ?? from);
       const about = {
         process: processes.take(client, from, end),
@@ -187,10 +187,7 @@ function asWritten({ request, answer: { status, value }, line }: Exchange): Tran
  * reply.
  */
 class Processes {
-  /**
-   * For each client: the number of processes so far (`count`), and the time at which each becomes free for another
-   * operation (`ends`).
-   */
+  /** For each client: how many processes it has (`count`), and when each process becomes free again (`ends`). */
   private readonly clients = new Map<string, { count: number; ends: Map<string, Time> }>();
 
   take(client: string, from: Time, to: Time | null): string {

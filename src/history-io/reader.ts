@@ -7,7 +7,7 @@ import { broken } from './record.ts';
 import type { Notation, ReadOptions, ReadRecord, RecordFormat } from './record.ts';
 
 const NOTATIONS = { jsonl: JsonLines, edn: EdnHistories, log: LogLines } as const;
-/** Characters buffered before detecting the format, allowing for leading comments. */
+/** How many characters to buffer before detecting the format. Large, because a file may start with comments. */
 const BEGINNING = 4096;
 
 export class RecordReader {

@@ -34,7 +34,7 @@ export class RunLog implements Observer {
   private readonly steps = new Map<string, number>();
   private loggedNotes: LoggedNote[] = [];
   private order = 0;
-  /** The message just delivered to a replica, until that replica has processed it. */
+  /** The latest message delivered to a replica. Cleared once the replica has processed it. */
   private taken: Mutable<Passage> | null = null;
   /** The time when logging began. Messages delivered or lost before then are not in the log. */
   since: Micros = 0;
@@ -68,7 +68,8 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // Remember the message, so that `stepped` can correct its end time if the replica processes it later.
+    // The replica may process this message later than it arrived, so keep the message for `stepped` to correct its end
+    // time.
     this.taken = flight.to >= 0 ? passage : null;
   }
 
@@ -81,7 +82,7 @@ export class RunLog implements Observer {
     this.end(flight, flight.death?.at ?? flight.dueAt);
   }
 
-  /** Gives the lost `packet` its own log entry. The retransmitted `message` keeps the original entry. */
+  /** Logs a lost transmission attempt (`packet`) separately from its `message`, which will be resent. */
   resent(packet: Flight, message: Flight): void {
     const passage = this.passagesById.get(message.id);
     if (!passage) return;
@@ -102,7 +103,7 @@ export class RunLog implements Observer {
     return this.passagesById.size;
   }
 
-  /** Messages in send order. A lost packet is listed where its loss was detected. */
+  /** Messages in send order. A lost transmission attempt has its own entry, added when the loss is detected. */
   get passages(): Iterable<Passage> {
     return this.passagesById.values();
   }

@@ -41,7 +41,9 @@ export function shivizLog(log: RunLog, { scenario, replicas }: Simulation): stri
   return `${SHIVIZ_PARSER}\n\n${lines.join('')}`;
 }
 
-/** Unique names without spaces: ShiViz ends a name at a space and merges equal names. */
+/**
+ * Gives each host and client a unique name without spaces, because ShiViz cuts names at a space and merges equal ones.
+ */
 function namesOf({ hosts, clients }: Simulation['scenario']) {
   const taken = new Set<string>();
   const distinct = (id: string): string => {

@@ -19,7 +19,7 @@ export function statusOf(text: string): Status | null {
   return WORDS.find(([, words]) => words.test(word))?.[0] ?? null;
 }
 
-/** Parses an HTTP status such as `200` or `"404 Not Found"`. Excludes 202, which only means queued. */
+/** Parses an HTTP status such as `200` or `"404 Not Found"`. 202 is not `ok`, since it only means queued. */
 export function httpStatusOf(text: string, isRead: boolean): Status | null {
   const code = /^\s*(\d{3})(\s|$)/.exec(text)?.[1];
   if (code === '200' || code === '201' || code === '204') return 'ok';

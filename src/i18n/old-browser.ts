@@ -1,4 +1,4 @@
-/** The unsupported-browser notice. It shows all three languages, since such a browser cannot load a catalogue. */
+/** The unsupported-browser notice. It shows all three languages, since such a browser cannot load translations. */
 import type { Language } from './load.ts';
 
 interface OldBrowserMessages {

@@ -1,4 +1,4 @@
-/** Error messages for invalid links and files, one per problem kind. Shared by the page and the CLI. */
+/** Error messages for invalid share links and files, one per problem kind. Used by the page and the CLI. */
 import { duration, kilometres, shortTime } from './format.ts';
 import type { ProblemMessages } from './problems/en.ts';
 

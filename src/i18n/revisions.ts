@@ -16,12 +16,12 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
   const isMigrated = replay['migrated'] === 1;
   const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // `same` means that the replay matched the original up to the link's playback position. A run migrated from an older
-  // format may still diverge after that, so do not say that it is identical.
+  // `same` is 1 if the replay matched the original up to the share link's playhead. A run migrated from an older engine
+  // may still diverge later, so do not call it identical.
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,
-    // `same` is present only once the run has been replayed.
+    // `same` is absent until the shared run has been replayed.
     ...('same' in replay ? [words.replayed({ now: at('now'), was: at('was') })] : []),
     ...(differences.length === 0 ? [] : [words.since({ differences })]),
   ].join(' ');

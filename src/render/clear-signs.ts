@@ -32,7 +32,7 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
   });
 }
 
-/** A cable shorter than this many drawing units is taken to connect hosts within one city. */
+/** Minimum length of an inter-city cable, in drawing units. Shorter cables count as being within one city. */
 const LONG_CABLE = 4;
 
 /** Counts the inter-city cables whose midpoint, where a scripted cut is drawn, lies under `rect`. */
@@ -60,8 +60,8 @@ export function buriedShare(
 }
 
 /**
- * Penalties for a label's candidate positions; the lowest total wins. For scale, taking the next preferred position
- * costs 1.
+ * Penalties for a label's candidate positions; the lowest total wins. For comparison, each step down the list of
+ * preferred positions costs 1.
  */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */

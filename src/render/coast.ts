@@ -18,8 +18,8 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
 };
 
 /**
- * Smooths an open polyline (Chaikin's algorithm). `smoothed` closes the line into a ring, so the two points on the
- * closing segment are dropped.
+ * Smooths an open polyline (Chaikin's algorithm). The function `smoothed` expects a closed ring, so drop the two points
+ * that it adds between the line's ends.
  */
 export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
   let points = [...line];
@@ -62,7 +62,7 @@ export const thinned = (ring: readonly Point[], gap: number): Point[] => {
   return kept;
 };
 
-/** The map's land as horizontal rows of x positions where the coast crosses, for fast point-on-land tests. */
+/** Scanlines of the map's land, for quickly testing whether a point is on land. */
 export interface LandRows {
   readonly step: number;
   /** For each row, the ascending x positions where its centre line enters and leaves land. */

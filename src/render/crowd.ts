@@ -14,7 +14,10 @@ export interface CrowdSpots {
 
 /** All client symbols are drawn smaller if any node has more background clients than this. */
 const FEW = 8;
-/** With more background clients than this, phones draw them even smaller, so as not to cover neighbouring cities. */
+/**
+ * If any node has more background clients than this, the phone layout shrinks all client symbols further, so that they
+ * do not cover neighbouring cities.
+ */
 const MANY = 100;
 /** Distance between neighbouring client symbols, in multiples of their radius. */
 const PITCH = 2.55;

@@ -16,7 +16,7 @@ export const fibresUnder = (layout: MapLayout, middle: Point, radius: number): s
     .filter((cable) => nearestPlace(cable, middle).distance <= radius)
     .map(({ fibre }) => fibre);
 
-/** Returns the cable as a sine wave path that starts and ends on the cable. */
+/** Returns an SVG path for a sine wave that runs along the cable, from one end to the other. */
 export const wavePath = (curve: CableCurve, unit: number): string => {
   const waves = Math.max(2, Math.round(curve.length / (1.5 * unit)));
   const steps = waves * 8;

@@ -3,13 +3,13 @@ import type { Point, Rect } from './geometry.ts';
 
 /** A map object that keeps its pixel size at any scale: a node, a value label or a client's pin. */
 export interface Marker {
-  /** The marker's anchor on the projected plane. */
+  /** The marker's anchor, in projected map coordinates before scaling. */
   readonly at: Point;
   /** The marker's bounds in pixels, relative to its anchor. */
   readonly rect: Rect;
   /** True for a replica's value label, which can move to another side of its node if it does not fit. */
   readonly movable?: boolean;
-  /** True for a point on a cable. Unlike other markers, cables may pass under the controls that overlay the map. */
+  /** True if the page's overlaid controls may cover this marker. Used for points on cables. */
   readonly passes?: boolean;
 }
 

@@ -37,7 +37,7 @@ export interface SignText {
   readonly aged?: boolean;
   /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
   readonly note?: string;
-  /** The longest text of the leader badge beside this label. Undefined means an icon-only badge. */
+  /** The longest text to reserve space for in the leader badge. Undefined if the badge is only an icon. */
   readonly tag?: string;
   /** Set if the label ends with status lines: their number, and the longest text to reserve space for. */
   readonly status?: { readonly lines: number; readonly room: string };
@@ -108,10 +108,16 @@ export interface MapLayout extends ViewportSize {
 }
 
 const PHONE_UNIT = 13.8;
-/** Minimum drawing unit in pixels when presenter view shows several maps, so that values are legible across a room. */
+/**
+ * Minimum `layout.unit` (the map's base size) in px when presenter view shows several maps, so that values are legible
+ * across a room.
+ */
 const PART_UNIT = 17;
 
-/** True in presenter view, which draws the map larger; `part` if that view shows several maps. */
+/**
+ * Whether to draw the map larger for presenter view: true for a single map, `part` for one of several maps, and false
+ * outside presenter view.
+ */
 export type PresenterScale = boolean | 'part';
 
 /** A label's font size in pixels, given its `usual` size in drawing units. Presenter view uses a larger one. */
@@ -120,7 +126,7 @@ export const plateType = (
   usual: number,
   least = 12,
 ): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
-/** The map's viewport on a 1280x720 page, where a drawing unit is 16 px. */
+/** The baseline for scaling the map: its viewport size and drawing unit, in px, on a 1280x720 page. */
 const REFERENCE = { width: 704, height: 660, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
@@ -131,7 +137,7 @@ export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind
 
 const PRESENTER_SCALE = 1.18;
 
-/** How many times larger the viewport is than 360 x 260 px, the minimum size for the phone layout's labels. */
+/** The viewport's scale relative to 360 x 260 px, the smallest size that fits the phone layout's labels. */
 const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
 
 const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
@@ -262,7 +268,7 @@ function arrange(
   }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
 ) {
   const gap = kind === 'phone' ? 4 : 8;
-  // Presenter view enlarges labels if the map is wide, or is one of several maps ('part').
+  // Presenter view enlarges the labels if the map is wide or is one of several shown side by side.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
   const spotted = texts.flatMap((text) => {
@@ -301,7 +307,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Assistive tools click a label at its centre, so count the labels whose centre overlaps another host's node.
+  // Count labels whose centre is over another host's node, because assistive tools click a label's centre.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
@@ -349,7 +355,7 @@ export const layOut = (
     if ((smaller.buried - best.buried || smaller.hidden - best.hidden) < 0) best = smaller;
   }
   const { project, signs } = best;
-  // On a crowded map a label may find no free place. A client's marker is smaller, so it moves out from under it.
+  // On a crowded map a label may cover a client's marker. Move the marker, since it is the smaller of the two.
   const covering = [
     ...overlays,
     ...signs.map(({ rect }) => grown(rect, CASING * best.around.unit)),

@@ -1,4 +1,4 @@
-/** A replica's status light. `refusing`: up, but with no quorum at all; `read-only`: no write quorum. */
+/** A replica's status light. `refusing`: up, but has no quorum for reads or writes. `read-only`: has no write quorum. */
 export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
 
 interface StatusLines {
@@ -19,7 +19,7 @@ export interface SignModel {
   readonly tagRoom?: string;
   /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
   readonly copies?: readonly SignModel[];
-  /** Placeholder text that sets the label's width when `value` is a word, such as "differ". */
+  /** If set, the label is sized to fit this text instead of `value`. */
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
@@ -86,7 +86,9 @@ export interface ChipModel {
   readonly short: string;
   /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
   readonly statement: Statement | null;
-  /** The longest possible `statement`. Reserving space for it keeps the label still when the text changes. */
+  /**
+   * The longest possible `statement`. Space is reserved for it, so that the label does not move when the text changes.
+   */
   readonly room: Statement;
   readonly hosts: readonly string[];
 }
@@ -109,8 +111,8 @@ export interface DotModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * Each lagging follower's replication lag, from 0 to 1, by map node. Not part of the labels (`signs`), because small
-   * maps omit some labels.
+   * Replication lag from 0 to 1 for each lagging follower, by map node. Kept apart from the replica labels (`signs`),
+   * because small maps omit some of those.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];

@@ -4,7 +4,7 @@ import type { DotModel } from './map-model.ts';
 const LEAST_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
-/** For each message name on screen: the message's last known position, and when the name appeared. */
+/** For each message label on the map, by name: the message's last known position, and when the label appeared. */
 export type NamesShown = Map<string, { readonly dot: DotModel; readonly since: number }>;
 
 /**

@@ -41,7 +41,7 @@ export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, s
     );
     settled.push({ client: spot.client, foot, pin: best });
   }
-  // Keep the clients' original order: React keys and the lines from each client to its panel depend on it.
+  // Keep the clients' original order: React keys depend on it, as do the lines that join map pins to client panels.
   return {
     ...layout,
     people: layout.people.map(({ client }) => settled.find((spot) => spot.client === client)!),

@@ -1,6 +1,4 @@
-/**
- * Paints messages on a canvas, without DOM access. A message's shape shows its kind and its size shows its importance.
- */
+/** Paints messages on a canvas, without DOM access. Shape shows a message's kind; size shows its importance. */
 import { pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
@@ -107,7 +105,7 @@ const REQUEST = [
   [-1, 0.8],
 ] as const;
 
-/** Starts a canvas path for a message's marker. It avoids canvas transforms, too slow for thousands of messages. */
+/** Starts a canvas path for a message's marker. Uses no transforms, which are too slow for thousands of messages. */
 const trace = (ctx: PaintContext, shape: DotModel['shape'], at: Place, r: number): void => {
   const { x, y } = at;
   ctx.beginPath();
@@ -253,8 +251,8 @@ interface Label {
 }
 
 /**
- * Paints a message's label and adds its bounds to `taken`. Skips a message type name (`isName`) that would cover
- * something.
+ * Paints a message's label and adds its bounds to `taken`. A label that only names the message type (`isName`) is
+ * skipped if it would cover anything.
  */
 const paintLabel = (
   ctx: PaintContext,

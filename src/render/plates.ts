@@ -32,7 +32,7 @@ export interface Plates {
   readonly counter: Rect | null;
 }
 
-/** Font sizes, scaled by the drawing unit, with minimums that keep text legible on a phone screen. */
+/** Font sizes that scale with the map's `layout.unit`, with minimums that keep text legible on a phone. */
 const titleSize = (layout: MapLayout): number => plateType(layout, 0.95, 13);
 const lineSize = (layout: MapLayout): number => plateType(layout, 0.82);
 export const counterType = (layout: MapLayout): number => plateType(layout, 0.9, 0);
@@ -54,8 +54,8 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
 });
 
 /**
- * One layout for the label of a partition side. `copies` positions the replica count, and `states` picks the full or
- * brief status text. Either is null to omit that part.
+ * A candidate layout for the label of a partition side: where the replica count goes (`copies`), and whether the status
+ * text is full or brief (`states`). Null omits that part.
  */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
@@ -75,7 +75,7 @@ const FORMS: readonly ChipForm[] = [
   { copies: 'beside', states: null },
 ];
 
-/** The layouts to try for the label of a partition's side. They omit the status line if the label has no status. */
+/** The layouts to try for a partition side's label. A side with no status text gets no status line. */
 const formsOf = ({ room }: ChipModel): readonly ChipForm[] =>
   room.full === ''
     ? FORMS.map(({ copies }) => ({ copies: copies ?? 'beside', states: null }))
@@ -140,7 +140,7 @@ const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'ow
 const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
   middleOf(hosts.flatMap((host) => layout.nodes[host] ?? []));
 
-/** On phones, the maximum distance in drawing units from a partition side to its label. */
+/** On phones, how far a partition side's label may be from that side, in multiples of `layout.unit`. */
 const CHIP_REACH = 4;
 
 /**
@@ -148,7 +148,7 @@ const CHIP_REACH = 4;
  */
 const LEAN = 0.2;
 
-/** Places a partition side's label near that side, trying ever smaller layouts, or else anywhere it fits. */
+/** Places a partition side's label near that side, shrinking it if needed. Falls back to any free spot. */
 const placeChip = (
   layout: MapLayout,
   chip: ChipModel,
@@ -179,8 +179,7 @@ const placeChip = (
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // Round the label's distance from its partition side, so that among similarly close positions the one with the most
-  // text wins.
+  // Round the label's distance from its hosts, so that similar distances tie and the fullest label wins.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -285,7 +284,8 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // Use `other`, which places the quorum counter first, only if it is no worse for the labels of the partition's sides.
+  // In `other`, the quorum counter was placed before the partition labels. Reject that layout if the labels come out
+  // worse.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||

@@ -12,7 +12,7 @@ const mercator = ([lon, lat]: LonLat): Point => ({
 /** Standard parallels and central meridian in degrees, as used for maps of India. */
 const CONE = { south: 12, north: 30, middle: 82 } as const;
 
-/** Albers equal-area conic projection, for a country. */
+/** Albers equal-area conic projection, for maps of a whole country. */
 const conic = ((): ((place: LonLat) => Point) => {
   const south = Math.sin(CONE.south * RADIANS);
   const n = (south + Math.sin(CONE.north * RADIANS)) / 2;

@@ -1,6 +1,6 @@
 /**
- * Lays out a violation diagram: one row per client, and one column per start or end time. The two contradictory orders
- * are drawn as arrows in the margins.
+ * Lays out a violation diagram: one row per client, and one column per start or end time. Arrows in the margins show
+ * the conflicting constraints on the order of operations.
  */
 import { textWidth } from './text-width.ts';
 

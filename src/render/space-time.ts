@@ -1,9 +1,6 @@
 /** Geometry of the space-time diagram: one row per replica or client, with idle time collapsed. */
 
-/**
- * An interval of the time axis. `width` is the space it takes up, in microseconds like `from` and `to`. A collapsed
- * interval is narrower than its duration.
- */
+/** An interval of the time axis. `width` is its drawn length in µs, which is less than `to - from` if it is collapsed. */
 export interface AxisStretch {
   readonly from: number;
   readonly to: number;
@@ -188,7 +185,7 @@ export function slantOf(
   return { x1, y1, x2, y2, end: fate === 'delivered' ? 'arrives' : 'waits' };
 }
 
-/** Half the size of the cross on a dropped message, and the arrowhead's dimensions, in pixels. */
+/** Sizes in pixels: `CROSS` is half the width of a dropped message's cross; `HEAD_*` size the arrowhead. */
 const CROSS = 4.5;
 const HEAD_LONG = 8;
 const HEAD_WIDE = 3.6;
@@ -224,8 +221,8 @@ export function distanceTo({ x1, y1, x2, y2 }: Slant, x: number, y: number): num
 }
 
 /**
- * Finds an x position between `from` and `to` at which a label of width `wide` avoids all the `taken` positions. Falls
- * back to `from` if there is none, and returns null if the range is empty.
+ * Finds an x in [`from`, `to`] where a label of width `wide` covers no `taken` position. Returns `from` if no x is
+ * free, or null if the range is empty.
  */
 export function freePlace(
   from: number,

@@ -55,7 +55,7 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Penalty for a position on land, expressed as pixels of extra distance. */
   readonly onLand: number;
-  /** Penalty per pixel further east, in pixels of extra distance. It pushes labels towards the sea in the west. */
+  /** Pushes labels west, towards the sea: each pixel further east costs this many pixels of extra distance. */
   readonly westward: number;
 }
 

@@ -6,7 +6,7 @@ import type { Point } from './geometry.ts';
 
 export interface CableCutMark {
   readonly fibre: string;
-  /** Position of the cut in per mille from end a, as an integer. */
+  /** Where the cable is cut, in whole thousandths of its length from its endpoint `a`. */
   readonly where: number;
 }
 
@@ -94,7 +94,7 @@ const snapped = (
   return null;
 };
 
-/** Returns the cuts that a drawn line makes in the uncut cables (`whole`). A line that ends near a cable also cuts it. */
+/** Returns where the line that the user drew cuts the intact cables (`whole`). Ending near a cable also cuts it. */
 export const strokeCuts = (
   line: readonly Point[],
   whole: readonly CableCurve[],

@@ -18,7 +18,7 @@ export function tagSpot(
   { width, height }: ViewportSize,
   around: Surroundings,
   taken: readonly Rect[],
-  /** How far sideways the badge may move to get past a node, if there is no free spot beside the value label. */
+  /** If no spot beside the value label is free, the badge may move this far sideways to get past a node. */
   reach = 0,
 ): { readonly rect: Rect; readonly isFree: boolean } {
   const [right, bottom] = [sign.x + sign.width, sign.y + sign.height];

@@ -24,7 +24,7 @@ const hundredths = (character: string): number => {
   return /\p{M}/u.test(character) ? 0 : DEVANAGARI_LETTER;
 };
 
-/** Corrects the `LATIN_BOLD` width table for the page's actual font: a multiplier of at least 1. */
+/** Scales the widths in the `LATIN_BOLD` table up to match the page's actual font. Never below 1. */
 let wider = 1;
 
 const tableWidth = (text: string, size: number): number => {

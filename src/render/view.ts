@@ -26,8 +26,8 @@ const limited = ({ k, x, y }: MapViewTransform): MapViewTransform => {
 };
 
 /**
- * Zooms by `factor` and moves the point at `from` to `to` (viewport fractions), within the limits. Returns the
- * same object if nothing changes.
+ * Zooms by `factor` and pans so that point `from` lands on `to`, within the map's limits. Both points are fractions of
+ * the viewport. Returns `view` itself if nothing changes.
  */
 export const moved = (
   view: MapViewTransform,

@@ -82,7 +82,7 @@ const samplesOf = (
   return layout.cables.flatMap(ofCable).filter(({ group }) => group >= 0);
 };
 
-/** For each grid point, how close it is to one partition side. `samples` are points on that side's cables. */
+/** Scores each grid point by its nearness to one side of a partition. `samples` are points on that side's cables. */
 const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
   const xs = Float64Array.from(samples, ({ x }) => x);
   const ys = Float64Array.from(samples, ({ y }) => y);

@@ -69,7 +69,7 @@ const closelySampled = (layout: MapLayout): MapLayout => ({
 
 type Settle = (rect: Rect, own: readonly Point[], foreign: readonly Point[]) => Rect | null;
 
-/** Returns a function that places labels on the zoomed map one by one. A label moves only if it does not fit. */
+/** Returns a function that places labels on the zoomed map one by one. A label keeps its position if it fits there. */
 const settler = (
   shown: MapLayout,
   leaders: readonly string[],

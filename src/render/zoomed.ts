@@ -90,7 +90,10 @@ export const zoomedWashes = (washes: Washes, view: MapViewTransform, closer: Map
 /** The space in pixels that a button on a cable needs around its centre: `x` to each side, `y` above and below. */
 const ACTION_ROOM = { x: 90, y: 30 };
 
-/** Returns the visible position (per mille) nearest a cable's middle, preferring one with room for a button. */
+/**
+ * Picks where to put a button along a cable, from 0 to 1000: the visible point nearest the middle, preferring one with
+ * enough room.
+ */
 export const shownPlace = (layout: MapLayout, cable: CableCurve): number => {
   if (layout.scale === 1) return 500;
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };

@@ -32,7 +32,7 @@ export interface DecisionNote {
   readonly parameters: Problem['parameters'];
 }
 
-/** A value or an error: a `Problem` if a field has the wrong type or range, else a `DecisionNote`. */
+/** A value or an error. The error is a `Problem` for a wrong type or range, and otherwise a `DecisionNote`. */
 export type Noted<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };

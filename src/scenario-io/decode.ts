@@ -45,7 +45,7 @@ export class StreamingDecoder {
   }
 }
 
-/** Windows-1252 characters for 0x80 to 0x9F, which Node 20 decodes as control characters. */
+/** The Windows-1252 characters for bytes 0x80 to 0x9F. Node 20 decodes these bytes as control characters. */
 const WINDOWS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
 
 /** Detects UTF-16 by its BOM or, since JSON starts with an ASCII character, by a zero byte. */

@@ -61,8 +61,8 @@ function unfenced(text: string): string {
 const IGNORED = String.raw`(?:#.*|[^\S \r\n]|[\u200B\uFEFF])+`;
 const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
 /**
- * Finds brackets, and the `IGNORED` text that the JSON parser would reject (`#` comments, odd whitespace). Strings and
- * comments are matched whole, so that a bracket inside one is not counted.
+ * Matches brackets and `IGNORED` text. It also matches whole strings and comments, so that brackets inside them are
+ * skipped.
  */
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
@@ -91,8 +91,7 @@ function offsetOf(root: Node, path: string): number {
     const names = (node.children ?? []).map(({ type, children }, index) =>
       String(type === 'property' ? children?.[0]?.value : index),
     );
-    // A field name may itself contain dots (as in a case study's `text`), so first try the rest of the path as one
-    // name.
+    // A field name may itself contain dots, so first try the rest of the path as one name.
     const rest = steps.slice(at).join('.');
     const step = names.includes(rest) ? rest : first;
     // The path uses canonical field names, which the text may spell differently.

@@ -37,13 +37,14 @@ function lineOfList(text: string, path: string): number | null {
       },
     });
   } catch {
-    // Expected: throwing is the only way to stop the parser's `visit` early.
+    // The throw above is deliberate: it is the only way to stop `visit` early.
   }
   return line;
 }
 
 /**
- * Reports a list that is too long. Null if there is none, or if the text is not strict JSON and needs the full parser.
+ * Returns a problem if the JSON holds a list that is too long. Null if it does not, or if the text is not strict JSON
+ * and needs the full parser.
  */
 export function overlongList(text: string): Problem | null {
   let value: unknown;

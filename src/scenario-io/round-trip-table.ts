@@ -12,9 +12,9 @@ interface Entry {
 }
 
 export interface RoundTripTable {
-  /** The names of the rows and columns, as first written. */
+  /** The distinct row and column names, each in the first spelling found. */
   readonly names: readonly string[];
-  /** The cells' raw text, by normalized row and column name. Only the chosen sites' cells are parsed. */
+  /** Each cell's unparsed text, keyed by its normalized row and column names. */
   readonly entries: ReadonlyMap<string, readonly Entry[]>;
   /** The names of rows or columns that were left out, such as `Average`. */
   readonly skipped: readonly string[];
@@ -91,7 +91,10 @@ const split = (text: string, between: RegExp): Row[] =>
     line: i + 1,
   }));
 
-/** Splits columns aligned with two or more spaces. Empty cells are inferred from positions under the header. */
+/**
+ * Parses a table whose columns are separated by two or more spaces. Empty cells are detected by alignment with the
+ * header.
+ */
 function linedUp(text: string): Row[] {
   const rows = text.split('\n').map((line, i) => {
     const spans = [...line.matchAll(/\S+(?: \S+)*/g)].map(({ 0: cell, index: start }) => ({
@@ -102,7 +105,7 @@ function linedUp(text: string): Row[] {
     return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
   });
   let head: (typeof rows)[number] | undefined;
-  /** Header columns indexed by start offset and by end offset, to match left- and right-aligned values. */
+  /** Two maps from text offset to header column: one for left-aligned values, one for right-aligned. */
   let edges: Map<number, number>[] = [];
   for (const row of rows) {
     const [name, ...values] = row.spans;
@@ -170,15 +173,17 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
   }
 }
 
-/** The diagonal should hold round trips within one site. A value above this many ms is more likely between two sites. */
+/**
+ * The longest plausible round trip within one site. A larger value on the table's diagonal suggests misaligned columns.
+ */
 const WITHIN_SITE_MS = 5;
 
 const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * Inserts the empty corner cell where a triangular table's header row omits it. Returns the text of the corner cells
- * that hold a label rather than a site name.
+ * In a triangular table, inserts the empty top-left cell if the header row omits it. Returns the top-left cells that
+ * were read as captions rather than site names.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];

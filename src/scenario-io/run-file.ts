@@ -134,7 +134,7 @@ function parseLeniently(written: ParsedJson) {
 const isResolvable = (run: Run): boolean =>
   (typeof run.scenario !== 'string' && run.settings.length === 0) || resolveScenario(run).ok;
 
-/** All problems in the scenario, with paths relative to the file. Excludes the run's own fields. */
+/** All problems in the file's scenario, with paths relative to the file. Other fields are not checked. */
 function problemsIn(json: ParsedJson): readonly Problem[] {
   if (!isRun(json)) return isGroup(json.value) ? scenarioProblems(json.value) : [];
   const { scenario } = migratedRun(json.value) as { readonly scenario: unknown };

@@ -26,7 +26,7 @@ function leaf(token: string, offset: number): Node {
   return { type: (value === null ? 'null' : typeof value) as NodeType, offset, length: 0, value };
 }
 
-/** Returns null if the text is not strict JSON. Nodes have offsets but no lengths or parents. */
+/** Parses strict JSON into a syntax tree, or returns null. Nodes have offsets but no lengths or parents. */
 export function strictTree(text: string): Node | null {
   if (!isStrict(text)) return null;
   const top: Growing = { type: 'array', offset: 0, length: 0, children: [] };

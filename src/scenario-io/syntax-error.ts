@@ -41,7 +41,7 @@ export function firstSyntaxError(
   errors: readonly ParseError[],
 ): JsonSyntaxError | null {
   const codes = errors.map(({ error }) => printParseErrorCode(error));
-  // Tolerate literal tabs inside strings.
+  // Ignore `InvalidCharacter` errors, so that a string may contain literal tabs.
   const first = codes.findIndex((code) => code !== 'InvalidCharacter');
   if (first < 0) return null;
   if (text.trim() === '') return { why: 'empty', found: '', offset: 0 };
@@ -65,7 +65,7 @@ export function firstSyntaxError(
   if (text.charAt(begins) === '"') return syntaxErrorAt(text, begins, 'beginning');
   const why = (isLast && code === 'InvalidSymbol' ? 'more' : BY_CODE[code]) ?? 'nothing';
   const syntaxError = syntaxErrorAt(text, offset, why);
-  // Report a missing comma at the end of the previous value, which may be on an earlier line.
+  // If a comma is missing, point to the end of the previous value, which may be on an earlier line.
   return why === 'comma'
     ? { ...syntaxError, offset: text.slice(0, offset).trimEnd().length }
     : syntaxError;

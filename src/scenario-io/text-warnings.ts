@@ -24,8 +24,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // Include the multi-step payments (`flow`) of all built-in data types, since a strategy may switch the scenario to
-  // any of them.
+  // A settings preset may select any built-in data type, so include the payment stages (`flow`) of them all.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);
@@ -78,7 +77,7 @@ function namesFor(key: string): readonly string[] {
   return /^(service\..*\.(idle|partition)|view\..*\.gloss)$/.test(key) ? settings : [];
 }
 
-/** Warnings about a case study file's text, each with its `line`. Empty for any other kind of file. */
+/** Warns of unused translations and unknown placeholders in a case study file. Other files get no warnings. */
 export function textWarnings({ scenario }: Run, json: ParsedJson): readonly ScenarioWarning[] {
   const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
   if (!record) return [];

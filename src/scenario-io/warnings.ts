@@ -20,18 +20,18 @@ export interface ScenarioWarning {
     | 'no-leader'
     /** A timeline entry is at `given` µs: implausibly early, but not at the very start. */
     | 'too-soon'
-    /** A cut is healed at `given` µs, before the first request. */
+    /** A cut has no effect on clients, because it is healed at `given` µs, before the first request. */
     | 'in-vain'
     /** `fibre` is healed before its first cut, which is at `given` µs. */
     | 'heals-early'
     /** The field `name` appears twice with different values. */
     | 'twice'
-    /** The case study's text has a key `name` that is never used. */
+    /** The case study defines a text under the key `name`, but nothing uses that text. */
     | 'unused-text'
-    /** A sentence in the case study's text has a placeholder, `name`, that is never filled in for that sentence. */
+    /** A sentence in the case study's text uses the placeholder `name`, which has no value in that sentence. */
     | 'unknown-name';
   readonly path: string;
-  /** Values for the warning's message. The optional key `perhaps` is what the author probably meant, in microseconds. */
+  /** Values for the warning's message. For a likely unit error, `perhaps` suggests the intended time, in µs. */
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
@@ -57,8 +57,8 @@ const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
 /**
- * Warns about links that are faster than light. If swapping a site's latitude and longitude explains them, warns about
- * that instead.
+ * Warns about links that are faster than light. If the likely cause is a site whose latitude and longitude are swapped,
+ * warns about that site instead.
  */
 function tooFar(scenario: Scenario): ScenarioWarning[] {
   const warnings = tooFast(scenario);
@@ -116,10 +116,7 @@ type Latencies = readonly (readonly [name: string, latency: LatencySpec | undefi
 const classesIn = (classes: ClassLatencies = {}): Latencies =>
   Object.entries(classes).map(([name, latency]) => [`classes.${name}`, latency]);
 
-/**
- * The fields that set a latency distribution's minimum, as [path, value] pairs. If no minimum is set, the mean is used
- * instead.
- */
+/** Returns [path, value] for each field that sets a latency's minimum, or its mean if it has no minimum. */
 function leastFields(latency: LatencySpec, path: string): readonly (readonly [string, Micros])[] {
   switch (latency.kind) {
     case 'constant':
@@ -164,7 +161,7 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
     if (given === undefined) return [];
     const { hosts, raft } = scenario.services[service.id]!;
     const places = (raft?.members ?? hosts).map((host) => siteOf.get(host)!);
-    // For each replica as leader candidate, the shortest time in which it could collect a majority of votes.
+    // For each replica, the shortest time in which it could collect a majority of votes as a candidate.
     const rounds = places.map((candidate) => {
       const others = places.map((place) => 2 * minLatency(candidate, place)).sort((a, b) => a - b);
       return others[Math.floor(places.length / 2)]!;
@@ -190,7 +187,10 @@ const tooShort = ({ duration }: Scenario): ScenarioWarning[] =>
     ? [{ kind: 'too-short', path: 'duration', parameters: inRun(duration, LIMITS.duration) }]
     : [];
 
-/** Warns of a timeline entry in the run's first millisecond, except at exactly 1 µs, which means "from the start". */
+/**
+ * Warns of a timeline entry in the first millisecond, a likely unit mistake. An entry at exactly 1 µs is allowed: it
+ * means "from the start".
+ */
 function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
   const index = timeline.findIndex(({ at }) => at > 1 && at < SOON);
   if (index < 0) return [];
@@ -199,8 +199,8 @@ function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
 }
 
 /**
- * Warns of a likely unit mistake: a partition heals before the first request is sent, and its heal time would still be
- * within the run if it were meant as milliseconds.
+ * Warns if a partition heals before the first request. The heal time was probably written in milliseconds instead of
+ * microseconds.
  */
 function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
   const asked = [

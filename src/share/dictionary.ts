@@ -1,6 +1,6 @@
 /**
- * Preset deflate dictionary of version 1 links; any change breaks released links. Common strings come last, where
- * back-references are shortest.
+ * Preset deflate dictionary for version 1 share links. Any change breaks those already shared. Common strings come
+ * last, where back-references are shortest.
  */
 export const DICTIONARY_1 =
   '"LOCAL_QUORUM""EACH_QUORUM""LOCAL_ONE""QUORUM""THREE""TWO""ALL""ONE""readRepair":"blocking"' +

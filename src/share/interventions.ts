@@ -217,7 +217,7 @@ class Reader {
     return value ?? 0;
   }
 
-  /** Reads the next `count` numbers. Validates `count` first, so that a huge count in a corrupt link causes no work. */
+  /** Reads the next `count` numbers. Checks `count` first, since a corrupt share link could make it huge. */
   many(count: number): number[] {
     const left = this.numbers.length - this.at;
     if (!Number.isInteger(count) || count < 0 || count > left) {

@@ -1,7 +1,7 @@
 import type { TimedRun } from '../engine/internal.ts';
 import { encodeLink } from './link.ts';
 
-/** A link that opens the run at `until`; null if the run is too large for one. */
+/** A share link that opens the run at time `until`. Null if the run is too large to encode. */
 export function linkTo({ run, until }: TimedRun): string | null {
   const link = encodeLink({ run, playhead: until });
   return link.ok ? link.value : null;

@@ -33,7 +33,7 @@ export interface LinkContent {
   readonly prefixHash: number | null;
   /** Time of the first linearizability violation up to the playhead, or null if none. */
   readonly firstContradiction: Micros | null;
-  /** Null unless the sender chose to include the language. */
+  /** The language to open the share link in. Null unless the sender chose to include one. */
   readonly language: Language | null;
   /** Saved branches, newest last. */
   readonly branches: readonly LinkBranch[];
@@ -45,7 +45,7 @@ export interface LinkContent {
   /** The service and key to display. Null means the run's default. */
   readonly shown: NonNullable<Scenario['shown']> | null;
   readonly lesson: LessonPlace | null;
-  /** Set if one of the link's runs was migrated from an earlier engine revision. Never encoded. */
+  /** Set if a run in the share link was migrated from an earlier engine revision. Not stored in the URL. */
   readonly migrated?: true;
 }
 
@@ -65,7 +65,7 @@ export const LINK_DEFAULTS: Omit<LinkContent, 'run' | 'playhead'> = {
 export type Decoded = LinkResult<LinkContent>;
 export type Encoded = LinkResult<string>;
 
-/** Maximum link length in characters. A larger scenario is offered as a file instead. */
+/** Maximum length of a share link, in characters. A larger scenario is offered as a file instead. */
 export const LINK_LENGTH_MAX = 16_000;
 /** Maximum decompressed size in bytes. */
 const INFLATED_MAX = 256_000;
@@ -91,7 +91,10 @@ const AT = {
   playing: 16,
 } as const;
 
-/** Returns the fragment without `#`. Fails if a run is invalid, or if a text or the link is too long. */
+/**
+ * Encodes a share link as a URL fragment, without `#`. Fails if a run is invalid, or if the link or one of its text
+ * fields is too long.
+ */
 export function encodeLink(
   given: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
 ): Encoded {
@@ -211,7 +214,7 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   return { ok: true, value };
 }
 
-/** Maximum values of the link's numeric fields, other than those of the run itself. */
+/** Maximum values of a share link's numeric fields, other than those of the run itself. */
 const BOUNDS = {
   playhead: Number.MAX_SAFE_INTEGER,
   prefixHash: 2 ** 32,

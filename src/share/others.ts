@@ -19,7 +19,7 @@ export interface LinkBranch {
   readonly shownUntil: Micros;
 }
 
-/** The main run, against which the link's other runs are delta-encoded. */
+/** The main run of a share link. Its other runs are encoded as differences from this one. */
 export interface BaseRun {
   readonly run: Run;
   readonly packed: PackedRun;

@@ -3,7 +3,7 @@ import type { Problem, ProblemKind } from '../engine/index.ts';
 
 export interface LinkProblem {
   readonly kind: ProblemKind | 'not-a-link' | 'unknown-version' | 'damaged';
-  /** Path of the offending field, such as `seed` or `branches.0.mode`; '' means the whole link. */
+  /** Path of the offending field, such as `seed` or `branches.0.mode`; '' means the whole share link. */
   readonly field: string;
   readonly parameters: Readonly<Record<string, string | number>>;
 }

@@ -57,7 +57,7 @@ export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>
   );
 }
 
-/** Packs a run without its first `skip` interventions. Fails if the run does not resolve. */
+/** Packs a run without its first `skip` interventions. Fails if the run is invalid. */
 export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   const scenario = scenarioOf(run);
   if (!scenario.ok) return scenario;
@@ -110,7 +110,7 @@ function checked({ scenario, ...rest }: Run): LinkResult<Run> {
   return resolves.ok ? run : resolves;
 }
 
-/** Decodes a link's run except its interventions, whose host and link indices need the scenario to be resolved first. */
+/** Decodes a share link's run without its interventions, which can be decoded only once the scenario is resolved. */
 function readBare(
   packed: PackedRun,
   onMigrated: () => void,

@@ -19,18 +19,18 @@ const sources = [...filesBelow('src'), ...filesBelow('test')].filter(
 const named = (file: string): string => file.slice(root.length);
 
 const BANNED: readonly (readonly [string, RegExp])[] = [
-  ['unfinished business', /\b(TODO|FIXME|XXX)\b/],
-  ['silenced compiler', /@ts-(ignore|nocheck)|\bas any\b/],
-  ['skipped or lonely test', /\b(test|it|describe)\.(only|skip|todo)\b/],
+  ['a to-do marker', /\b(TODO|FIXME|XXX)\b/],
+  ['a suppressed type check', /@ts-(ignore|nocheck)|\bas any\b/],
+  ['a skipped, focused or placeholder test', /\b(test|it|describe)\.(only|skip|todo)\b/],
 ];
 
 describe('source and test files', () => {
-  test.each(BANNED)('no source or test file contains %s', (_, pattern) => {
+  test.each(BANNED)('never contain %s', (_, pattern) => {
     const found = sources.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named);
     expect(found).toEqual([]);
   });
 
-  test(`each file has at most ${LINES_MAX} lines`, () => {
+  test(`have at most ${LINES_MAX} lines each`, () => {
     // Message catalogues and stylesheets are flat lists, so they are exempt.
     const long = sources
       .filter((file) => !named(file).startsWith('src/i18n/') && !file.endsWith('.css'))

@@ -55,7 +55,7 @@ test.each([
   `export type * from '../kernel/x.ts';`,
   `export const later = () => import('../kernel/x.ts');`,
   `const all = import.meta.glob<{ a: B }>('../kernel/*.ts');`,
-])('finds a forbidden import written as %s', (text) => {
+])('the layering check finds a forbidden import written as %s', (text) => {
   expect(forbidden('engine/checker/a.ts', text)).toHaveLength(1);
   expect(forbidden('engine/network/a.ts', text)).toEqual([]);
 });

@@ -38,7 +38,7 @@ test.each([
   ['engine/protocol/raft/planted.ts', "if (name !== 'raft') return;", 0],
   ['ui/planted.tsx', "openPanel('tunable')", 0],
 ])(
-  'flags protocol names and mode comparisons only outside the protocol folders: %s',
+  'the check for hard-coded protocol names and mode comparisons flags them only outside protocol folders: %s',
   (file, line, count) => {
     expect(breaches(file, line)).toHaveLength(count);
   },

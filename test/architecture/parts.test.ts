@@ -57,7 +57,7 @@ test('every browser test file belongs to exactly one sharded group of `npm run p
   }
 });
 
-test('--list prints the part names, as does the error for an unknown part', async () => {
+test('`npm run prove` lists its parts for --list and for an unknown --part', async () => {
   const listing = await shellOrThrow('node test/run.mjs --prove --list', root);
   expect(listing.match(/^\S+/gm)).toEqual(Object.keys(PARTS));
   expect(await shell('node test/run.mjs --prove --part swam', root)).toMatchObject({

@@ -10,14 +10,14 @@ const metaTags = new Map(
   ),
 );
 
-test('the link preview uses the page’s own title, description and image alt text', () => {
+test('the Open Graph preview uses the page’s own title, description and image alt text', () => {
   expect(metaTags.get('og:title')).toBe('<!--title-->');
   expect(metaTags.get('og:description')).toBe('<!--description-->');
   expect(metaTags.get('og:image:alt')).toBe('<!--preview-->');
   expect(metaTags.get('twitter:card')).toBe('summary_large_image');
 });
 
-test('the preview image is a local PNG of the declared dimensions, under 300 KB', () => {
+test('the Open Graph image is a local PNG of the declared dimensions, under 300 KB', () => {
   const address = metaTags.get('og:image')!;
   expect(address).toMatch(/^\.\/[\w.-]+\.png$/);
   const picture = readFileSync(new URL(`public/${address}`, root));

@@ -11,7 +11,7 @@ const proved = test.runIf(process.env['PROVE']);
 const delhiOff = (...options: string[]): Promise<BatchReport> =>
   runs('india-dc-cut', RUNS, ...options);
 
-proved(`right, or nothing: ${RUNS} runs, not one contradiction, and Delhi is refused`, async () => {
+proved(`CP mode: partitioned Delhi is unavailable, with no violation (${RUNS} runs)`, async () => {
   const many = await delhiOff('--mode', 'cp');
   expectCpBehaviour(many);
   expect(many.metrics['availability.byPlace.delhi']!.max).toBeLessThan(0.7);
@@ -19,13 +19,13 @@ proved(`right, or nothing: ${RUNS} runs, not one contradiction, and Delhi is ref
 });
 
 proved(
-  `always an answer: ${RUNS} runs, all answered, the cut contradicts itself, all converge`,
+  `in AP mode with Delhi partitioned, ${RUNS} runs stay available, have violations, and converge`,
   async () => {
     expectApBehaviour(await delhiOff('--mode', 'ap'));
   },
 );
 
-proved(`you set how many: ${RUNS} runs of QUORUM/QUORUM, Delhi stops while it is off`, async () => {
+proved(`at level QUORUM, only partitioned Delhi is unavailable (${RUNS} runs)`, async () => {
   const many = await delhiOff('--mode', 'tunable');
   // Delhi is partitioned for 20 s of the 60 s run, so its availability is at most about 2/3.
   expect(many.metrics['availability.byPlace.delhi']!.max).toBeLessThan(0.7);

@@ -1,4 +1,7 @@
-/** Checks the required results of `mumbai-island-cut` in each mode, with 2 seeds (200 under `npm run prove`). */
+/**
+ * Checks the expected results of the scenario `mumbai-island-cut` in each mode, with 2 seeds (200 under `npm run
+ * prove`).
+ */
 import { expect, test, vi } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import { expectApBehaviour, expectCpBehaviour, RUNS, runs } from './many-runs.ts';
@@ -13,16 +16,16 @@ const island = (...options: string[]): Promise<BatchReport> =>
 /** Uses a fifth of the usual number of runs, which is enough to check that two configurations give identical results. */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
-test(`CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {
+test(`under a partition, CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {
   const many = await island('--mode', 'cp');
   expectCpBehaviour(many);
 });
 
-test(`AP mode stays available at the cost of consistency violations in ${RUNS} runs @prove`, async () => {
+test(`over ${RUNS} runs, AP mode stays available under a partition but has violations @prove`, async () => {
   expectApBehaviour(await island('--mode', 'ap'));
 });
 
-test(`with QUORUM reads and writes, only the cut-off southern sites become unavailable, in ${RUNS} runs @prove`, async () => {
+test(`with QUORUM reads and writes, only the minority side of a partition becomes unavailable, in ${RUNS} runs @prove`, async () => {
   const many = await island('--mode', 'tunable');
   // The southern sites are cut off for 20 s of the 60 s run, so their availability is at most about two thirds.
   for (const place of SOUTH)
@@ -33,7 +36,7 @@ test(`with QUORUM reads and writes, only the cut-off southern sites become unava
   expect(many.metrics['consistency.converged']!.min).toBe(1);
 });
 
-test('tunable mode with ONE/ONE gives the same metrics as AP mode @prove', async () => {
+test('tunable mode with reads and writes at level ONE gives the same metrics as AP mode @prove', async () => {
   const one = ['--set', 'services.main.read=ONE', '--set', 'services.main.write=ONE'];
   const loose = await island('--mode', 'tunable', ...one, ...few);
   const always = await island('--mode', 'ap', ...few);

@@ -17,7 +17,7 @@ interface Checked {
 
 async function checked(...argv: string[]): Promise<Checked> {
   const found = await check([...argv, '--json']);
-  if (typeof found === 'string') throw new Error('that was no check');
+  if (typeof found === 'string') throw new Error('expected a check result, but got plain text');
   const lines = found.text.split('\n').slice(0, -1);
   return { ...found, objects: lines.map((line) => JSON.parse(line) as Record<string, unknown>) };
 }
@@ -163,7 +163,7 @@ describe('usage errors of the `check` command', () => {
     [['a', '--model', 'stack'], '--model is one of auto, register, update-register,'],
     [['a', '--colour'], 'Unknown option "--colour".'],
     [['a', '--lang', 'fr'], '--lang is one of en, hi-Latn, hi, not "fr".'],
-  ])('rejects the arguments %j with a one-sentence message', async (argv, message) => {
+  ])('the arguments %j are rejected with an explanation', async (argv, message) => {
     const said = await check(argv).catch((error: unknown) => error);
     expect(said).toBeInstanceOf(UsageError);
     expect((said as UsageError).message).toContain(message);

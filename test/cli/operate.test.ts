@@ -46,7 +46,7 @@ function ownFile(raft: object = {}): string {
   return join(folder, 'shop.json');
 }
 
-test('`simulate --incident` adds the causes of failures, alerts and simulation-tested recommendations to the report @prove', async () => {
+test('`simulate --incident` reports alerts, the causes of failed requests and suggested fixes @prove', async () => {
   expect(await commandJson('simulate', ownFile(), '--incident')).toMatchObject({
     operations: { invoked: 1, ok: 0 },
     incident: {
@@ -73,7 +73,7 @@ test('simulate --incident --html prints a page in the chosen language @prove', a
   expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
 });
 
-test('`battery` passes a correct scenario in all six fault tests, but prints a link and exits with 1 for a buggy one @prove', async () => {
+test('the `battery` command passes a correct scenario in all six fault tests, and exits with 1 for a buggy one @prove', async () => {
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);

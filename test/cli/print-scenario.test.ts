@@ -29,7 +29,7 @@ const ARGUMENT_LISTS: string[][] = [
 ];
 
 test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
-  'simulating the printed scenario for %s reproduces the original run @prove',
+  'simulating the --print-scenario output for %s reproduces the original run @prove',
   async (_, argv) => {
     const { traceHash, mode, invariants } = await report(...argv);
     const file = saved((await output(...argv, '--print-scenario')).text);
@@ -37,14 +37,14 @@ test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
   },
 );
 
-test('--print-scenario moves a saved run’s interventions into the timeline', async () => {
+test('--print-scenario moves a saved run’s user actions into the scenario’s timeline', async () => {
   const run = runOf({ seed: 9, interventions: [pay(ms(1100), 'asha', 30)] });
   const { text, complaint } = await output(saved(JSON.stringify(run)), '--print-scenario');
   expect(JSON.parse(text).timeline).toEqual(run.interventions);
   expect(complaint).toContain('Run it with --seed 9');
 });
 
-test('the printed scenario keeps its strategies unless --strategy selects one', async () => {
+test('--print-scenario keeps a scenario’s strategies (named presets of settings) unless --strategy selects one', async () => {
   const printed = async (...argv: string[]) =>
     JSON.parse((await output('trains', '--print-scenario', ...argv)).text);
   expect((await printed()).strategies).toEqual(builtIn('trains')!.strategies);
@@ -58,7 +58,7 @@ test('rejects --runs combined with --print-scenario', async () => {
 });
 
 test.each(['en', 'hi-Latn', 'hi'])(
-  'a misspelled strategy is rejected with a list of the valid ones (%s)',
+  'a misspelled --strategy value is rejected with a list of the valid ones (language: %s)',
   async (language) => {
     await expect(output('paytm', '--strategy', 'walet', '--lang', language)).rejects.toThrow(
       strategiesOf('paytm').join(', '),
@@ -66,11 +66,11 @@ test.each(['en', 'hi-Latn', 'hi'])(
   },
 );
 
-test('rejects --strategy for a scenario that has no strategies', async () => {
+test('`simulate` rejects --strategy for a scenario that defines no strategies', async () => {
   await expect(output('mumbai', '--strategy', 'quick')).rejects.toThrow('This scenario has none.');
 });
 
-test('mixed-case names and option values produce the same link as the canonical spelling', async () => {
+test('mixed-case names and option values produce the same share link as the canonical spelling', async () => {
   const clean = await report('mumbai', '--mode', 'tunable', '--set', 'services.main.read=ALL');
   const typed = await report('Mumbai', '--mode', 'Tunable', '--set', 'Services.main.read = all');
   expect(typed.link).toBe(clean.link);

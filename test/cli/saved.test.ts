@@ -22,14 +22,14 @@ async function simulateJson(...options: string[]) {
 
 async function refusal(...options: string[]): Promise<string> {
   const error: unknown = await simulate(options).catch((thrown: unknown) => thrown);
-  if (!(error instanceof UsageError)) throw new Error('it was not refused');
+  if (!(error instanceof UsageError)) throw new Error('expected a usage error');
   return error.message;
 }
 
 const CUT_AT = 95_800_000;
 const saved = runOf({ interventions: [{ kind: 'cut', at: CUT_AT, fibres: [...ISLAND] }] });
 
-test('simulates a run file up to its last intervention, and a share link up to its saved playback position', async () => {
+test('`simulate` plays a run file up to its last user action, and a share link up to its saved playback position', async () => {
   const file = await simulateJson(put('run.json', saved));
   expect(file.report.simulatedMs).toBe(95_800);
   const link = encodeLink({ run: saved, playhead: 97_000_000 });
@@ -48,14 +48,14 @@ test('a run file is simulated far enough to cover its saved playback position an
   expect(await refusal(put('odd.json', { ...saved, playhead: 'now' }))).toContain('playhead');
 });
 
-test('warns about interventions that fall after the chosen end time', async () => {
+test('`simulate` warns about saved user actions that fall after the end time', async () => {
   const { report, lines } = await simulateJson(put('run.json', saved), '--until', '30s');
   expect(report.simulatedMs).toBe(30_000);
   expect(report.warnings).toEqual([
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // The cut is at 20 s. Stopping before it with `--until` gives no warning, but a shorter scenario `duration` does.
+  // The cut is scheduled at 20 s. `--until 5s` skips it silently, but a 10 s scenario `duration` gives a warning.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };

@@ -11,7 +11,7 @@ import { scratchFolder } from './scratch.ts';
 
 const { folder } = scratchFolder();
 
-/** End times for the case studies that need more than the default 5 s for a request to succeed. */
+/** How long to simulate each case study in which no request succeeds within the default 5 s. */
 const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '70s' };
 
 async function reportUntil(until: string, source: string): Promise<RunReport> {
@@ -20,7 +20,7 @@ async function reportUntil(until: string, source: string): Promise<RunReport> {
 }
 
 test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
-  '$scenario.name produces the same run whether given by name, as a printed file or as a link @prove',
+  'the case study $scenario.name gives the same run from its name, an exported file or a share link @prove',
   async ({ scenario, readings }) => {
     const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);
     const report = await reportOf(scenario.name.toUpperCase());

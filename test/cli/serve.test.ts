@@ -118,7 +118,7 @@ test.each([
   ['identity', false],
   ['', false],
 ])(
-  'the header Accept-Encoding "%s" decides whether a script is gzipped (expected: %s)',
+  'with Accept-Encoding "%s", a script is gzipped only if the header allows it (gzipped: %s)',
   async (accepted, isCompressed) => {
     const { headers, body } = await sent(`${await started()}assets/long.js`, {
       'Accept-Encoding': accepted,
@@ -130,7 +130,7 @@ test.each([
   },
 );
 
-test('each encoding has its own ETag, and images and fonts are not gzipped', async () => {
+test('each content encoding has its own ETag, and images and fonts are not gzipped', async () => {
   const address = await started();
   const gzip = { 'Accept-Encoding': 'gzip' };
   const known = { 'If-None-Match': (await sent(address, gzip)).headers.etag! };

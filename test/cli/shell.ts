@@ -10,7 +10,10 @@ import type { Finished } from './command.ts';
 
 type Environment = Readonly<Record<string, string>>;
 
-/** Variables set by npm, git hooks and Vitest, hidden from child processes. `NODE_ENV=test` would change the build. */
+/**
+ * Variables from npm, git hooks and Vitest to hide from child processes. For example, `NODE_ENV=test` would change the
+ * build.
+ */
 const INHERITED =
   /^(npm_(command|lifecycle_|package_|config_local_prefix)|GIT_(DIR|INDEX|WORK)|VITEST|NODE_ENV$|PROVE$)/;
 

@@ -91,7 +91,7 @@ describe('the `simulate` command with a single run', () => {
     expect(report.link).toMatch(/^1\.[A-Za-z0-9_-]+$/);
   });
 
-  test('gives the same report in another process, from the same seed or from the run’s link @prove', async () => {
+  test('gives the same report in another process, from the same seed or from the run’s share link @prove', async () => {
     const first = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
     const second = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
     expect(timeless(second)).toEqual(timeless(first));
@@ -114,7 +114,7 @@ describe('the `simulate` command with a single run', () => {
     expect(silent.messages.lost).toBeGreaterThan(short.messages.lost);
   });
 
-  test('--as-shipped applies the real systems’ default settings @prove', async () => {
+  test('--as-shipped applies the default settings of real databases such as Cassandra @prove', async () => {
     const ours = await commandJson<RunReport>(...CUT, '--mode', 'tunable');
     expect(ours).not.toHaveProperty('asShipped');
     const shipped = await commandJson<RunReport>(...CUT, '--mode', 'tunable', '--as-shipped');
@@ -129,7 +129,7 @@ describe('the `simulate` command with a single run', () => {
     expect(stdout).toMatch(/^defaults +as etcd.* but its own services\.main\.dynamo\.stamp$/m);
   });
 
-  test('--strategy applies one of the scenario’s strategies and includes it in the link @prove', async () => {
+  test('--strategy applies a named preset of settings and includes it in the share link @prove', async () => {
     const trains = ['simulate', 'trains', '--until', '30s'];
     const waiting = await commandJson<RunReport>(...trains, '--strategy', 'wait');
     const guessing = await commandJson<RunReport>(...trains, '--strategy', 'guess');
@@ -141,7 +141,7 @@ describe('the `simulate` command with a single run', () => {
       mode: 'cp',
       traceHash: waiting.traceHash,
     });
-    // Passing --strategy with a link replaces both the link's strategy and its mode.
+    // The --strategy flag overrides both the settings preset and the mode in a share link.
     const other = await commandJson<RunReport>(...again, '--strategy', 'guess');
     expect(other.traceHash).toBe(guessing.traceHash);
     const name = 'no-older-than-told';
@@ -232,7 +232,7 @@ describe('simulate: exported files', () => {
     return JSON.parse(lines[0]!) as { model: string; init: number; events: FileEvent[] };
   }
 
-  /** Counts forks: successful updates that started from the same version as another one. */
+  /** Counts forks: a fork occurs when two successful updates start from the same version of a key. */
   function forks(events: readonly FileEvent[]): number {
     const seen = events
       .filter(([, type, f]) => type === 'ok' && f === 'update')
@@ -247,7 +247,7 @@ describe('simulate: exported files', () => {
     const gone = new Set<number>();
     for (const event of events) {
       const [process, type, f, value, key] = event;
-      expect(gone.has(process), 'a process never returns after info').toBe(false);
+      expect(gone.has(process), 'a process must have no event after an `info` result').toBe(false);
       const invoke = open.get(process);
       if (type === 'invoke') {
         expect(invoke).toBeUndefined();
@@ -263,7 +263,7 @@ describe('simulate: exported files', () => {
     expect(forks(events)).toBe(0);
   });
 
-  test('an AP history contains several successful updates of the same version @prove', async () => {
+  test('a history exported in AP mode contains several successful updates of the same version @prove', async () => {
     expect(forks((await historyOf('ap')).events)).toBeGreaterThan(0);
   });
 
@@ -293,7 +293,7 @@ describe('simulate: exported files', () => {
   });
 });
 
-test('two commands started concurrently in a fresh clone both succeed and share one cached bundle @prove', async () => {
+test('two CLI commands started concurrently in a fresh clone both succeed and share one cached bundle @prove', async () => {
   const clone = join(folder, 'clone');
   mkdirSync(join(clone, 'node_modules'), { recursive: true });
   for (const name of readdirSync(join(root, 'node_modules'))) {

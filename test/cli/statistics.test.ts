@@ -12,7 +12,7 @@ test('quantile matches d3’s quantileSorted', () => {
   });
 });
 
-test('a summary counts and sorts values numerically, and is null for an empty list', () => {
+test('a summary gives the count, minimum, median and maximum of a list of numbers, and is null for an empty list', () => {
   expect(summarise([10, 9, 100])).toMatchObject({ count: 3, min: 9, p50: 10, max: 100 });
   expect(summarise([])).toBeNull();
 });

@@ -35,7 +35,7 @@ function edited(changes: Record<string, unknown>): string {
 }
 
 test.each(BUILT_IN_SYSTEMS)(
-  'the case study $scenario.name survives a round trip through a file, and through a link, unchanged @prove',
+  'the case study $scenario.name survives a round trip through a file, and through a share link, unchanged @prove',
   async (system) => {
     const { name } = system.scenario;
     const [en, hinglish, hi] = await Promise.all(

@@ -20,7 +20,7 @@ test('the `systems` command prints the expected range and the measured value for
   expect(code).toBe(rows.every(({ holds }) => holds) ? 0 : 1);
 });
 
-test('rejects an unknown case study and lists the valid ones @prove', async () => {
+test('the `systems` command rejects an unknown case study and lists the valid ones @prove', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).join(', ');
   expect(stderr).toBe(`systems is one of ${names}, not "trams".\n`);

@@ -21,10 +21,10 @@ async function refusal(result: Promise<unknown>): Promise<string> {
     if (error instanceof UsageError) return error.message;
     throw error;
   }
-  throw new Error('it was not refused');
+  throw new Error('expected a usage error');
 }
 
-describe('bad input is rejected with a one-line message that names it', () => {
+describe('error messages for invalid command-line arguments', () => {
   test.each([
     [[], 'What to simulate?'],
     [['mumbai', '--colour', 'red'], '--colour'],

@@ -37,7 +37,7 @@ const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['qui
 function shortened(command: string, code: number): string {
   // With PROVE=1, run a command in full if it is expected to fail: it may need all its runs to find the violation.
   if (PROVE && code !== 0) return command;
-  // Cut each command to a single run, except `systems`, which checks mean values and so needs several.
+  // Cut each command to one run. The `systems` command checks averages, so it needs several.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;
@@ -77,7 +77,7 @@ beforeAll(async () => {
   if (PROVE) {
     copySources(folder);
     await shellOrThrow('npm ci', folder);
-    if (existsSync(join(folder, 'dist'))) throw new Error('npm ci has built the page');
+    if (existsSync(join(folder, 'dist'))) throw new Error('`npm ci` must not build the app');
   } else {
     symlinkSync(join(root, 'test'), join(folder, 'test'));
   }

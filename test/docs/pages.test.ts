@@ -41,7 +41,7 @@ const SOURCES = ['src', 'test'].flatMap((folder) =>
   ),
 );
 
-/** Returns paths in code spans that match no source file or folder. Paths with capitals are placeholders. */
+/** Returns the paths in a page's inline code that do not exist. Skips placeholders, which contain capitals. */
 function missingSources({ text }: Page): string[] {
   return codeSpansOf(text)
     .filter((code) => /^[a-z][a-z\d./-]*(\/|\.(tsx?|mjs|css))$/.test(code))
@@ -74,7 +74,7 @@ test('every page of the manual can be reached from the README', () => {
   expect(PAGES.map(({ path }) => path).filter((path) => !reached.has(path))).toEqual([]);
 });
 
-describe('each JSON snippet in the engine’s manual parses and runs when merged into the manual’s complete scenario', () => {
+describe('the JSON examples in the engine’s manual, each merged into a complete scenario', () => {
   const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
   // Skip JSON examples of lessons and metrics, which are not scenarios. test/lesson runs the lesson example.
   const examples = PAGES.filter(({ path }) =>
@@ -94,7 +94,7 @@ describe('each JSON snippet in the engine’s manual parses and runs when merged
 });
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  'the README’s figures for %s match a simulated run',
+  'the README’s figures for %s mode match a simulated run',
   (mode) => {
     const row = readme.text.split('\n').find((line) => line.startsWith(`| \`${mode}\``));
     const run = { scenario: 'mumbai-island-cut', mode, seed: 1, settings: [], interventions: [] };

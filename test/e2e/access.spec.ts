@@ -39,24 +39,24 @@ for (const [language, tag] of LANGUAGES) {
 }
 
 const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<void>])[] = [
-  ['more', (page) => openMenu({ page })],
-  ['a link or a file', (page) => openFromMenu({ page }, 'Open a link or a file')],
+  ['the More menu', (page) => openMenu({ page })],
+  ['the Open dialog', (page) => openFromMenu({ page }, 'Open a link or a file')],
   [
-    'the numbers of the rule',
+    'the quorum settings',
     async (page) => {
       await openMenu({ page });
       await page.locator('[data-panel=tunable]').click();
       await page.getByText('Sloppy quorum, repair and timeouts').click();
     },
   ],
-  ['about', (page) => openFromMenu({ page }, 'About this run')],
-  ['keys', (page) => openFromMenu({ page }, 'Keys')],
+  ['the About panel', (page) => openFromMenu({ page }, 'About this run')],
+  ['the keyboard shortcuts', (page) => openFromMenu({ page }, 'Keys')],
   ['the timeline', (page) => page.keyboard.press('t')],
-  ['share', (page) => page.getByRole('button', { name: 'Share' }).click()],
-  ['speed', (page) => page.getByRole('button', { name: /^Speed/ }).click()],
-  ['why', (page) => page.getByRole('button', { name: 'See why' }).click()],
-  ['the operations of a figure', (page) => consistency({ page }).click()],
-  ['the operations of a balance', (page) => page.locator('.row-balance button').first().click()],
+  ['the Share panel', (page) => page.getByRole('button', { name: 'Share' }).click()],
+  ['the playback speed panel', (page) => page.getByRole('button', { name: /^Speed/ }).click()],
+  ['the “See why” panel', (page) => page.getByRole('button', { name: 'See why' }).click()],
+  ['the operations behind the consistency verdict', (page) => consistency({ page }).click()],
+  ['operations behind a balance', (page) => page.locator('.row-balance button').first().click()],
 ];
 
 test('the main page and every panel pass axe, and panels trap and restore focus @touch @prove', async ({
@@ -67,7 +67,7 @@ test('the main page and every panel pass axe, and panels trap and restore focus 
   await openRun(page, runOf('ap'), 6_000_000);
   const found = (await axeViolations(page)).map((finding) => `free play: ${finding}`);
   for (const [name, open] of PANELS) {
-    if (isMobile && name === 'keys') continue;
+    if (isMobile && name === 'the keyboard shortcuts') continue;
     await test.step(name, async () => {
       await open(page);
       const dialog = page.getByRole('dialog');
@@ -118,7 +118,7 @@ for (const [language, tag] of [
   ['Hinglish', '@prove'],
   ['हिन्दी', '@desktop'],
 ] as const) {
-  test(`free play and its panels pass axe: ${language}`, { tag }, async ({ page }) => {
+  test(`the playground and its panels pass axe: ${language}`, { tag }, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openRun(page, runOf('ap'), 6_000_000);
     await openMenu({ page });
@@ -191,6 +191,6 @@ test('every Tab stop shows a focus indicator, and the Tab order follows the layo
     if (stop === null) break;
     if (stops.at(-1) !== stop) stops.push(stop);
   }
-  // `elsewhere` means outside the map, the side column and the bar. Here it is the shared-link banner.
+  // The first stop is the share link's banner. It is outside the map, side column and bar, hence `elsewhere`.
   expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
 });

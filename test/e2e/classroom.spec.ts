@@ -93,8 +93,8 @@ test('the share panel warns when a link or QR code works only on this computer @
 });
 
 const MISSING_FEATURES = {
-  'ES2023, as Chrome 109': () => Reflect.deleteProperty(Array.prototype, 'toSorted'),
-  ':has(), as Firefox 115': () =>
+  'ES2023 (such as Chrome 109)': () => Reflect.deleteProperty(Array.prototype, 'toSorted'),
+  'CSS :has() (such as Firefox 115)': () =>
     Reflect.set(CSS, 'supports', (feature: string) => !feature.includes(':has(')),
 };
 for (const [what, remove] of Object.entries(MISSING_FEATURES)) {

@@ -63,7 +63,7 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
   await expectAccessible(page);
 });
 
-test('in the side-by-side view, a link cut and a payment apply to all compared runs @prove', async ({
+test('in the side-by-side view, a partition and a payment apply to all compared runs @prove', async ({
   page,
 }) => {
   const visit = await compared(page);
@@ -141,7 +141,7 @@ test('the banner shown after rewinding the timeline covers no control @prove', a
   await expect.poll(covered).toEqual([]);
 });
 
-test('in presenter view, the comparison has no small text and nothing overflows its column @prove', async ({
+test('in presenter view, the side-by-side comparison has no small text and nothing overflows its column @prove', async ({
   page,
 }) => {
   const visit = await compared(page);
@@ -193,7 +193,7 @@ test('presenter view uses large type for the site names and for the headline tha
   }
 });
 
-test('the comparison fits at 640 x 360 (a landscape phone, or 200% zoom) @prove', async ({
+test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% zoom) @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 640, height: 360 });
@@ -224,7 +224,7 @@ test('on a small screen, a swipe or a button switches between two compared runs 
   await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
   await expect(second.locator('.map-stage')).not.toBeInViewport();
   const phones = await first.getByRole('list').boundingBox();
-  if (!phones) throw new Error('nothing to swipe over');
+  if (!phones) throw new Error('the client list to swipe on is not visible');
   const { x, width, height } = phones;
   const y = phones.y + height / 2;
   const swipe = Array.from({ length: 14 }, (_, i) => ({ x: x + width * (0.9 - i * 0.06), y }));

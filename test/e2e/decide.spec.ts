@@ -23,7 +23,7 @@ async function paste(page: Page, table: string): Promise<void> {
   await page.keyboard.insertText(table);
 }
 
-test('the decision tool prints a two-page report whose figures the CLI reproduces @prove', async ({
+test('the tool that recommends a consistency level prints a two-page report whose figures the CLI reproduces @prove', async ({
   page,
 }) => {
   await page.addInitScript(
@@ -57,7 +57,7 @@ test('the decision tool prints a two-page report whose figures the CLI reproduce
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
 });
 
-test('when a round-trip time is missing, the decision tool names it, and starts simulating once it is entered @prove', async ({
+test('the tool that recommends a consistency level names a missing round-trip time, and starts once it is entered @prove', async ({
   page,
 }) => {
   await page.goto('./?decide');
@@ -68,7 +68,7 @@ test('when a round-trip time is missing, the decision tool names it, and starts 
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
-test('on a phone, tapping a cell of the decision grid opens its run, and Back returns to the grid @prove', async ({
+test('on a phone, a cell in the table of consistency levels and failures opens its run, and Back returns to the table @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

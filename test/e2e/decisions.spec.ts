@@ -32,7 +32,7 @@ test('a timeline event moved with its slider keeps its new time after a reload @
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
 });
 
-test('the strategy comparison grid fits a small screen, and clicking a cell opens that cell’s run @prove', async ({
+test('the grid that compares modes across network conditions fits a small screen, and a cell opens its run @prove', async ({
   page,
 }) => {
   await page.goto('./?systems');

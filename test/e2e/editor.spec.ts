@@ -101,7 +101,7 @@ const scenarioOf = (text: string): Scenario => {
   return parsed.value;
 };
 
-test('a scenario built in the editor has the same hash in the page and on the CLI @touch @prove', async ({
+test('a scenario built in the editor has the same trace hash in the page and on the CLI @touch @prove', async ({
   page,
 }) => {
   await page.setViewportSize(
@@ -161,7 +161,7 @@ test('a scenario built in the editor has the same hash in the page and on the CL
   expect(byLink.link.prefixHash).toBe(hashesInNode(run, byLink.link.playhead).prefix);
 });
 
-test('an invalid value is reported at its field, disables Run, and can be undone @touch @prove', async ({
+test('in the editor, an invalid value is reported at its field, disables Run, and can be undone @touch @prove', async ({
   page,
 }) => {
   await openFreePlay(page);
@@ -203,7 +203,7 @@ test('an invalid value is reported at its field, disables Run, and can be undone
   expect(scenarioOf(file.text).cuts[0]!.fibres).toContain('sea-cable');
 });
 
-test('moving a site, removing a host and running the scenario work by keyboard alone @prove', async ({
+test('in the editor, moving a site, removing a host and running work by keyboard alone @prove', async ({
   page,
 }) => {
   await openFreePlay(page);

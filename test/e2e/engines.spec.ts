@@ -35,7 +35,7 @@ test.afterAll(async () => {
 // Firefox and WebKit are tested only by `npm run prove`, which installs them.
 const PROVE = Boolean(process.env['PROVE']);
 for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
-  test(`${RUNS.length} runs have the same hashes in ${name} as in Node`, async () => {
+  test(`${RUNS.length} simulated runs have the same hashes in ${name} as in Node`, async () => {
     const browser = await BROWSERS[name]!(address);
     try {
       const hashes: string[] = [];

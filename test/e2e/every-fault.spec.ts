@@ -1,6 +1,6 @@
 /**
- * Applies, undoes, redoes and repeats each fault, then checks that its share link replays identically. Only `npm run
- * prove` tests every fault with every input method.
+ * Applies, undoes, redoes and repeats each fault, then checks that its share link replays identically. The full set of
+ * fault and input method combinations runs only under `npm run prove`.
  */
 import { en as words } from '../../src/i18n/en.ts';
 import { expectSameReplay, openRun, readShareLink, runOf } from './run-by-link.ts';

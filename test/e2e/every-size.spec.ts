@@ -25,17 +25,17 @@ interface Size {
 }
 
 const SIZES: readonly Size[] = [
-  { name: '320 px', width: 320, height: 640 },
-  { name: 'cheap phone', width: 360, height: 640 },
+  { name: '320 px wide', width: 320, height: 640 },
+  { name: 'small phone', width: 360, height: 640 },
   { name: 'phone', width: 390, height: 844 },
   // 640x360 also matches a 1280x720 projector at 200% zoom.
-  { name: 'phone on its side', width: 640, height: 360 },
-  { name: '150 %', width: 853, height: 480 },
-  { name: '130 %', width: 985, height: 554 },
+  { name: 'phone in landscape', width: 640, height: 360 },
+  { name: 'projector at 150 % zoom', width: 853, height: 480 },
+  { name: 'projector at 130 % zoom', width: 985, height: 554 },
   { name: 'projector', width: 1280, height: 720 },
-  { name: 'desk', width: 1440, height: 900 },
-  { name: 'letters of 24 px', width: 1280, height: 720, letters: 24 },
-  { name: 'letters of 32 px', width: 1280, height: 720, letters: 32 },
+  { name: 'desktop', width: 1440, height: 900 },
+  { name: '24 px font', width: 1280, height: 720, letters: 24 },
+  { name: '32 px font', width: 1280, height: 720, letters: 32 },
 ];
 const TRIED = process.env['PROVE'] ? SIZES : SIZES.slice(0, 1);
 
@@ -66,11 +66,11 @@ const THREE_SIDES: Run['interventions'] = [
 ];
 
 const STATES: readonly (readonly [name: string, Run, at: number, Partial<LinkContent>?])[] = [
-  ['whole again', runOf('ap'), 6_000_000],
-  ['cut, and refused', runOf('cp'), 3_900_000],
-  ['cut, and answered', runOf('ap'), 3_900_000],
-  ['cut, with N, R and W', runOf('tunable'), 3_900_000],
-  ['three sides', runOf('ap', { interventions: THREE_SIDES }), 3_900_000],
+  ['partition healed', runOf('ap'), 6_000_000],
+  ['partition in CP mode', runOf('cp'), 3_900_000],
+  ['partition in AP mode', runOf('ap'), 3_900_000],
+  ['partition in tunable mode', runOf('tunable'), 3_900_000],
+  ['three-way partition', runOf('ap', { interventions: THREE_SIDES }), 3_900_000],
   ['side by side', runOf('cp'), 3_900_000, { compare: [runOf('ap')] }],
 ];
 
@@ -224,7 +224,9 @@ test.describe('layout at every screen and font size', () => {
       });
     }
 
-    test(`a long list of items fits on the screen: ${language} @prove`, async ({ page }) => {
+    test(`a long replicated list value fits on the screen: ${language} @prove`, async ({
+      page,
+    }) => {
       await presetLanguage(page, language, false);
       await openRun(page, LISTED, 3_000_000);
       await page.locator('.side select').first().selectOption('2');
@@ -243,7 +245,7 @@ test.describe('layout at every screen and font size', () => {
       await expect(page.locator('.row-result .mark-pending')).toBeVisible();
       const found = await atEverySize(page, 'Pending');
       await openPanel(page, 'payments');
-      found.push(...(await atEverySize(page, 'where the money is')));
+      found.push(...(await atEverySize(page, 'payments panel')));
       await openPanel(page, null);
       await page.keyboard.press('s');
       await expect(page.locator(':is(.lane-end, .lane-rows):visible')).toHaveCount(2);
@@ -251,7 +253,7 @@ test.describe('layout at every screen and font size', () => {
       await page.keyboard.press('s');
       await page.keyboard.press('PageDown');
       await expect(page.locator('.room-leave')).toBeVisible();
-      found.push(...(await atEverySize(page, 'in a room')));
+      found.push(...(await atEverySize(page, 'presenter view')));
       expect(found).toEqual([]);
     });
 
@@ -267,13 +269,13 @@ test.describe('layout at every screen and font size', () => {
         await expect(page.locator(`section[data-client=${client}] output`)).toBeVisible();
         found.push(...(await atEverySize(page, client)));
         await openPanel(page, 'bill');
-        found.push(...(await atEverySize(page, `${client}, the list`)));
+        found.push(...(await atEverySize(page, `${client}, bill panel`)));
         await openPanel(page, null);
       }
       expect(found).toEqual([]);
     });
 
-    test(`free play, the side-by-side view and every panel fit on the screen, in ${language} @prove`, async ({
+    test(`the playground, the side-by-side view and every panel fit on the screen, in ${language} @prove`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);

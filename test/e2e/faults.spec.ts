@@ -39,7 +39,7 @@ async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promi
 
 const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
 
-test('the fault panel can apply, undo and redo each fault, and reports that applying it again changes nothing @touch @prove', async ({
+test('the fault panel applies replica, link and client faults, and reports when a repeat changes nothing @touch @prove', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -172,7 +172,7 @@ test('tapping a replica or link on the map opens its fault menu @touch @prove', 
   await openFaultPanel(page, 'weather');
   await dialog(page).getByRole('button', { name: hands.weather.take }).click();
   const box = await page.locator('.storm-disc').boundingBox();
-  if (!box) throw new Error('no storm');
+  if (!box) throw new Error('the storm marker is not visible');
   const from = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const pen = isMobile ? await finger(page) : mouse(page);
   const line = [0, 1, 2, 3, 4].map((i) => ({

@@ -52,7 +52,7 @@ test('clicking an event log entry seeks to its time without changing the run @to
 test('the event log filters by kind and site while it updates live @prove', async ({ page }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 1_000_000);
   await openFromMore(page, 'feed');
-  // A run opened from a link stays paused until Play is pressed.
+  // A run opened from a share link stays paused until Play is pressed.
   await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
   await page.keyboard.press('1');
   await expect(lines(page).filter({ hasText: /^[\d.]+\s*s.*Cut: the Mahim causeway/ })).toHaveCount(
@@ -132,7 +132,7 @@ for (const [kind, mode] of PANELS) {
 }
 
 for (const language of ['Hinglish', 'हिन्दी'] as const) {
-  const what = 'have no barrier, and nothing cut off at 360 x 640';
+  const what = 'pass axe and fit the width at 360 x 640';
   test(`the event log, inspector, metrics, consistency and model panels ${what}: ${language} @prove`, async ({
     page,
   }) => {

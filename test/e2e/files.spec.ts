@@ -39,7 +39,7 @@ async function payOnce(page: Page): Promise<void> {
   await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('₹');
 }
 
-test('the guided intro and free play request only the app’s own files', async ({
+test('the guided intro and the playground request only the app’s own files', async ({
   page,
   baseURL,
 }) => {
@@ -58,13 +58,15 @@ test('the guided intro and free play request only the app’s own files', async 
   expect(errors).toEqual([]);
 });
 
-test('the built app works from a sub-path, including the worker and Hindi', async ({ page }) => {
+test('the built app works from a sub-path, including its web worker and Hindi text', async ({
+  page,
+}) => {
   const { server, url } = await serveUnderSubPath();
   try {
     const { requests, troubles: errors } = listen(page);
     await openFreePlay(page, `${url}?embed`);
     await payOnce(page);
-    // Count distinct URLs, because a second worker, which precomputes the other mode, requests the same script.
+    // Count distinct URLs, because a second worker loads the same script to precompute another mode.
     expect(new Set(requests.filter((each) => /worker/.test(each))).size).toBe(1);
     await openMenu({ page });
     await page.getByRole('button', { name: 'हिन्दी' }).click();
@@ -77,11 +79,11 @@ test('the built app works from a sub-path, including the worker and Hindi', asyn
   }
 });
 
-test('a language’s catalogue loads only when selected, and html[lang] is updated @prove', async ({
+test('a translation is downloaded only when selected, and html[lang] is updated @prove', async ({
   page,
 }) => {
   const { requests, troubles: errors } = listen(page);
-  // Deduplicate the loaded languages, because the open panel loads a second chunk for each.
+  // Remove duplicates: selecting a language loads two chunks, one for the page and one for the open panel.
   const words = () => [
     ...new Set(requests.flatMap((url) => /\/(hi-latn|hi)-[^/]*\.js$/.exec(url)?.[1] ?? [])),
   ];

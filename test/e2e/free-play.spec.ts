@@ -104,7 +104,7 @@ async function crisis(visit: Visit): Promise<void> {
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
-test('after the guided intro is skipped, the page shows only the main free-play controls @touch @prove', async ({
+test('after the guided intro is skipped, the page shows only the main playground controls @touch @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -130,7 +130,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   const visit = await on.freePlay(page);
   await crisis(visit);
   const [south, north] = [words.groups.south, words.groups.north];
-  await test.step('the cut is announced to screen readers', async () => {
+  await test.step('the partition is announced to screen readers', async () => {
     const groups = MUMBAI_CUTS[0]!.groups
       .toSorted((a, b) => a.hosts.length - b.hosts.length)
       .map(({ hosts }) => ({
@@ -141,7 +141,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
     const aloud = words.live.cutOff({ cut: words.cuts['island-city'], groups });
     await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
   });
-  await test.step('the availability of each side counts the operations since the cut', async () => {
+  await test.step('each side’s availability counts operations since the partition', async () => {
     await named(visit, '0/1', south).click();
     await expectRows(visit, [[asha, pays({ amount: 400 })]]);
     await named(visit, '2/2', north).click();
@@ -193,7 +193,7 @@ test('switching the consistency mode replays the same faults and payments', asyn
   expect(after.hash).not.toBe(before.hash);
 });
 
-test('Undo, Redo, Repair all and Start again update the run’s interventions @prove', async ({
+test('Undo, Redo, Repair all and Start again update the run’s list of user actions @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -216,7 +216,7 @@ test('Undo, Redo, Repair all and Start again update the run’s interventions @p
     await expectCut(visit, ISLAND);
     await expect(redo).toHaveCount(0);
   });
-  await test.step('a new intervention clears the redo stack', async () => {
+  await test.step('a new action clears the redo stack', async () => {
     await press(visit, 'u');
     await expect(redo).toBeVisible();
     await press(visit, '3');
@@ -229,7 +229,7 @@ test('Undo, Redo, Repair all and Start again update the run’s interventions @p
     await expect(on.button(visit, words.bar.repairAll)).toBeDisabled();
     expect((await about(visit)).acts).toHaveLength(2);
   });
-  await test.step('Start again clears the interventions and can be undone', async () => {
+  await test.step('Start again clears all actions and can be undone', async () => {
     await on.openMenu(visit);
     await on.button(visit, words.bar.again).click();
     await expect(on.button(visit, words.bar.repairAll)).toBeDisabled();
@@ -239,7 +239,7 @@ test('Undo, Redo, Repair all and Start again update the run’s interventions @p
   });
 });
 
-test('switching the consistency mode updates the URL, and is undone in order with other actions @prove', async ({
+test('switching the consistency mode updates the URL and can be undone like any other action @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -293,14 +293,14 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled 
   await expect(on.button(visit, words.bar.play)).toBeVisible();
   await press(visit, 'Space');
   await expect(on.button(visit, words.bar.pause)).toBeVisible();
-  await test.step('A resets the speed', async () => {
+  await test.step('the A key resets the playback speed', async () => {
     await atSpeed(visit, 10);
     const chip = named(visit, words.speed.label);
     await expect(chip).toContainText('10x');
     await press(visit, 'a');
     await expect(chip).toContainText(/\b1x/);
   });
-  await test.step('? opens the shortcuts panel', async () => {
+  await test.step('the ? key opens the shortcuts panel', async () => {
     await press(visit, '?');
     await expect(on.panel(visit)).toContainText(panels.keys.list.redo);
     await page.getByRole('checkbox', { name: panels.keys.on }).uncheck();
@@ -318,7 +318,7 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled 
   });
 });
 
-test('the About panel shows the seed, trace hash and interventions, and can rerun with another seed @prove', async ({
+test('the About panel shows the seed, trace hash and user actions, and can rerun with another seed @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -345,7 +345,7 @@ test('the About panel shows the seed, trace hash and interventions, and can reru
   expect(eight.acts).toEqual(seven.acts);
 });
 
-test('rapid clicks on Next in the guided intro do not trigger the cut button that takes Next’s place @prove', async ({
+test('rapid clicks on Next in the guided intro do not trigger the partition button that replaces it @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);

@@ -79,7 +79,7 @@ const DAMAGED: readonly (readonly [name: string, text: string, reason: RegExp])[
   ['empty.jsonl', '', /Line 1: There is no operation/],
 ];
 
-test('a damaged file is rejected with a line number and reason, and a valid file can be checked next @prove', async ({
+test('a malformed history file is rejected with a line number and reason, and a valid file can be checked next @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);
@@ -94,7 +94,7 @@ test('a damaged file is rejected with a line number and reason, and a valid file
   await expect(panel.getByText(says.verdicts.ok)).toBeVisible();
 });
 
-test('checking a very large file can be stopped, and keeps the verdicts so far @prove', async ({
+test('the user can stop the check of a very large history file and still see the verdicts so far @prove', async ({
   page,
 }, info) => {
   const path = info.outputPath('endless.jsonl');
@@ -110,7 +110,7 @@ test('checking a very large file can be stopped, and keeps the verdicts so far @
   expect(Number(/[\d,]+$/.exec(summaryText ?? '')?.[0].replaceAll(',', ''))).toBeLessThan(400_000);
 });
 
-test('the user can override the data model that was inferred from the operations @prove', async ({
+test('the user can override the data model that the history checker inferred @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);

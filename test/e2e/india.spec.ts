@@ -23,7 +23,9 @@ const openMap = (page: Page, map: 'india' | 'mumbai'): Promise<void> =>
 
 const india = (more: Partial<Run>): Run => ({ ...runOf('cp', more), scenario: 'india' });
 
-test('@touch on the India map, a drag across links partitions Delhi', async ({ page }, info) => {
+test('@touch on the India map, dragging across network links partitions Delhi', async ({
+  page,
+}, info) => {
   await on.freePlay(page);
   await openMap(page, 'india');
   await expect(sign(page, 'mumbai')).toHaveAccessibleName(

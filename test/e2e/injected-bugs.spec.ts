@@ -55,7 +55,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
     await expect(frame(page)).toContainText(name);
   });
 
-  await test.step('with the bug removed, the same run has no violation up to the same playhead', async () => {
+  await test.step('with the bug removed, the same run has no violation up to the same time', async () => {
     const { link: before } = await readShareLink(page);
     await on.button({ page }, says.putRight).click();
     await expect(frame(page)).toHaveCount(0);

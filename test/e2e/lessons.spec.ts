@@ -22,7 +22,9 @@ async function tabTo(page: Page, name: string): Promise<void> {
   throw new Error(`Tab does not lead to ${name}`);
 }
 
-test('opening a link to an exercise’s solution checks that solution again', async ({ page }) => {
+test('opening a share link to an exercise’s solution marks the exercise as solved', async ({
+  page,
+}) => {
   await page.goto(`/#${solutions['pending twice']}`);
   await expect(text(page, 'Solved.')).toBeVisible();
   await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
@@ -110,7 +112,7 @@ test('the lesson on pending payments can be completed by finding every control b
   expect(found).toEqual([]);
 });
 
-test('a lesson authored in the page can be played from its link on a phone, in Hindi @prove', async ({
+test('a lesson authored in the page can be played from its share link on a phone, in Hindi @prove', async ({
   page,
   browser,
 }) => {
@@ -153,7 +155,7 @@ test('a lesson authored in the page can be played from its link on a phone, in H
 });
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`the handout prints on two A4 pages, and the teacher’s copy on three, in ${language} @prove`, async ({
+  test(`the class handout prints on two A4 pages, and the teacher’s copy on three, in ${language} @prove`, async ({
     page,
   }) => {
     test.slow();
@@ -195,7 +197,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const lesson of LESSONS) {
-    test(`every step of ${lesson.id} fits a small phone and a projector, in ${language} @prove`, async ({
+    test(`the questions, exercises and figures of the lesson ${lesson.id} fit a small phone and a projector, in ${language} @prove`, async ({
       page,
     }) => {
       const found: string[] = [];

@@ -69,7 +69,7 @@ test('a link shared from one browser opens in another with the same playback pos
   expect(again.fragment).toBe(fragment);
 });
 
-test('a shared link fits in 240 characters with five interventions, and in 2,000 with twenty @prove', async ({
+test('a shared link fits in 240 characters with five user actions, and in 2,000 with twenty @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
@@ -98,7 +98,7 @@ test('a reload restores the same run and playback position @prove', async ({ pag
   expect((await readShareLink(page)).fragment).toBe(before.fragment);
 });
 
-test('a link from a newer engine revision is replayed with a notice', async ({ page }) => {
+test('a share link from a newer engine revision is replayed with a notice', async ({ page }) => {
   const run = runOf('ap', { engineRevision: ENGINE_REVISION + 1 });
   await page.goto(
     `./#${fragmentOf(run, 6_000_000, { prefixHash: 1, firstContradiction: 3_100_000 })}`,
@@ -109,7 +109,7 @@ test('a link from a newer engine revision is replayed with a notice', async ({ p
   await expectHash(page, replayed(run, 6_000_000).traceHash());
 });
 
-test('warns when a link from the same engine revision replays to a different hash @prove', async ({
+test('warns when a share link from the same engine revision replays to a different hash @prove', async ({
   page,
 }) => {
   await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { prefixHash: 1 })}`);
@@ -122,47 +122,47 @@ const good = fragmentOf(runOf('cp'), 6_000_000);
 const SCRIPT = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>';
 
 const BAD_LINKS: readonly (readonly [name: string, fragment: string, says: RegExp])[] = [
-  ['nothing of ours', 'hello', /does not look like a link/],
-  ['a script', SCRIPT, /does not look like a link/],
-  ['a javascript address', 'javascript:window.hacked=1', /does not look like a link/],
-  ['a newer version', good.replace(/^1/, '2'), /newer version/],
-  ['cut short', good.slice(0, 30), /damaged or cut short/],
+  ['arbitrary text', 'hello', /does not look like a link/],
+  ['HTML with a script', SCRIPT, /does not look like a link/],
+  ['a javascript: URL', 'javascript:window.hacked=1', /does not look like a link/],
+  ['a newer format version', good.replace(/^1/, '2'), /newer version/],
+  ['a truncated share link', good.slice(0, 30), /damaged or cut short/],
   ['nothing after the version', '1.', /damaged or cut short/],
-  ['characters that do not belong', `${good.slice(0, 20)}$%${good.slice(20)}`, /damaged/],
-  ['longer than any of ours', `1.${'A'.repeat(LINK_LENGTH_MAX)}`, /too large/],
-  ['a bomb', deflated('0'.repeat(8_000_000)), /too large/],
-  ['a list of lists without end', deflated('['.repeat(50_000)), /damaged/],
-  ['not a list', deflated({ run: 1 }), /damaged/],
+  ['characters outside base64url', `${good.slice(0, 20)}$%${good.slice(20)}`, /damaged/],
+  ['over the length limit', `1.${'A'.repeat(LINK_LENGTH_MAX)}`, /too large/],
+  ['a decompression bomb', deflated('0'.repeat(8_000_000)), /too large/],
+  ['50,000 unclosed nested arrays', deflated('['.repeat(50_000)), /damaged/],
+  ['an object instead of an array', deflated({ run: 1 }), /damaged/],
   [
     'an unknown scenario',
     deflated([99, 0, 0, 7, 0, 0, ENGINE_REVISION]),
     /scenario: there is no scenario/,
   ],
   [
-    'a script as scenario',
+    'a script as the scenario name',
     deflated([SCRIPT, 0, 0, 7, 0, 0, ENGINE_REVISION]),
     /scenario should be/,
   ],
-  ['a seed that is none', deflated([0, 0, 0, -7, 0, 0, ENGINE_REVISION]), /seed/],
+  ['a negative seed', deflated([0, 0, 0, -7, 0, 0, ENGINE_REVISION]), /seed/],
   [
-    'a moment before time',
+    'a negative playback position',
     deflated([0, 0, 0, 7, 0, -1, ENGINE_REVISION]),
     /playhead should be 0 to/,
   ],
   [
-    'a moment in a million years',
+    'a playback position over the limit',
     deflated([0, 0, 0, 7, 0, 2 ** 53 - 1, ENGINE_REVISION]),
     /playhead/,
   ],
-  ['hands that mean nothing', deflated([0, 0, 0, 7, [9, 9, 9], 0, ENGINE_REVISION]), /damaged/],
+  ['malformed user actions', deflated([0, 0, 0, 7, [9, 9, 9], 0, ENGINE_REVISION]), /damaged/],
   [
-    'a cut of 4,000,000,000 cables',
+    'a cut of 4,000,000,000 network links',
     deflated([0, 0, 0, 7, [0, 5, 4e9], 0, ENGINE_REVISION]),
     /damaged/,
   ],
 ];
 
-test('an invalid link shows a specific error and leaves the current run unchanged @prove', async ({
+test('an invalid share link shows a specific error and leaves the current run unchanged @prove', async ({
   page,
 }) => {
   const errors: string[] = [];
@@ -187,7 +187,7 @@ test('an invalid link shows a specific error and leaves the current run unchange
   expect(errors).toEqual([]);
 });
 
-test('an invalid link on a first visit shows an error and starts the guided intro', async ({
+test('an invalid share link on a first visit shows an error and starts the guided intro', async ({
   page,
 }) => {
   await page.goto(`./#${good.slice(0, 30)}`);
@@ -195,7 +195,7 @@ test('an invalid link on a first visit shows an error and starts the guided intr
   await expect(page.locator('main.stage')).toHaveAttribute('data-beat', /hello|agree|cut/);
 });
 
-test('a link pasted into the Open dialog loads its run @prove', async ({ page }) => {
+test('a share link pasted into the Open dialog loads its run @prove', async ({ page }) => {
   await openFreePlay(page);
   const run = runOf('cp', { interventions: [pay(1_200_001, 'asha', 50)] });
   await openFromMenu({ page }, 'Open a link or a file');
@@ -209,10 +209,10 @@ const [firstFibre, ...otherFibres] = mumbai.fibres;
 const [firstClient, ...otherClients] = mumbai.clients;
 
 const BAD_FILES: readonly (readonly [name: string, text: string, says: RegExp])[] = [
-  ['cut off', '{"version": 1,', /Line 1, column \d+: .* cut off/],
+  ['truncated JSON', '{"version": 1,', /Line 1, column \d+: .* cut off/],
   ['an image', '\u0089PNG\r\n\u001a\n', /begins with \{/],
-  ['a list', '[]', /version is missing/],
-  ['a version of the future', file({ version: 2 }), /version/],
+  ['an array instead of an object', '[]', /version is missing/],
+  ['a newer format version', file({ version: 2 }), /version/],
   [
     'a duration in words',
     file({ duration: 'long' }),
@@ -226,20 +226,20 @@ const BAD_FILES: readonly (readonly [name: string, text: string, says: RegExp])[
     /fibres\.0\.latency/,
   ],
   [
-    'a cable to nowhere',
+    'a network link to an unknown site',
     file({ fibres: [{ ...firstFibre, b: 'atlantis' }, ...otherFibres] }),
     /atlantis/,
   ],
   [
-    'a phone that asks nobody',
+    'a client of an unknown host',
     file({ clients: [{ ...firstClient, host: 'nobody' }, ...otherClients] }),
     /called “nobody”.*clients\.0\.host/,
   ],
-  ['two places of one name', file({ sites: [...mumbai.sites, mumbai.sites[0]] }), /used twice/],
-  ['a field we do not know', file({ onload: SCRIPT }), /onload is a field we do not know/],
-  ['nothing to run on', file({ hosts: undefined }), /“Machines” is missing.*\(hosts\)/],
-  ['too large', file({ name: 'x'.repeat(1_100_000) }), /too large/],
-  ['too deep', `${'['.repeat(60_000)}${']'.repeat(60_000)}`, /too large/],
+  ['a duplicate site id', file({ sites: [...mumbai.sites, mumbai.sites[0]] }), /used twice/],
+  ['an unknown field', file({ onload: SCRIPT }), /onload is a field we do not know/],
+  ['no hosts', file({ hosts: undefined }), /“Machines” is missing.*\(hosts\)/],
+  ['a file over the size limit', file({ name: 'x'.repeat(1_100_000) }), /too large/],
+  ['deeply nested arrays', `${'['.repeat(60_000)}${']'.repeat(60_000)}`, /too large/],
 ];
 
 test('opening a scenario file loads it if valid, and otherwise names the bad field @prove', async ({

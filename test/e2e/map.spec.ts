@@ -46,7 +46,7 @@ for (const viewport of [
     test.use({ viewport, hasTouch: true });
 
     for (const pointer of ['mouse', 'finger'] as const) {
-      test(`with traffic running, a drag across links partitions the network: ${pointer} @prove`, async ({
+      test(`with traffic running, dragging across links partitions the network: ${pointer} @prove`, async ({
         page,
       }) => {
         await on.freePlay(page, { traffic: true });

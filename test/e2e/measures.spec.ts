@@ -67,7 +67,7 @@ test('the metrics panel and its charts work by keyboard @prove', async ({ page }
   await expect(more).toBeFocused();
 });
 
-test('clicking a chart selects that second, and playback continues while the panel is open @touch @prove', async ({
+test('clicking a metrics chart selects that second, and the run can play while the panel is open @touch @prove', async ({
   page,
 }) => {
   await openNumbers(page, 'ap');
@@ -113,7 +113,7 @@ test('when a client’s session guarantee is violated, the client shows a marker
 });
 
 for (const mode of ['ap', 'cp'] as const) {
-  test(`under ${mode}, the metrics panel passes the axe accessibility check as charts and as tables, in both themes @touch @prove`, async ({
+  test(`in ${mode} mode, the metrics panel passes the axe accessibility check as charts and as tables, in both themes @touch @prove`, async ({
     page,
   }) => {
     await openNumbers(page, mode);

@@ -10,7 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const beside = (page: Page) => page.getByRole('region', { name: lanes.title });
 const own = (page: Page) => page.getByRole('dialog', { name: editor.title });
 
-test('the comparison view opens in one click and the editor in two @touch @prove', async ({
+test('the side-by-side view opens in one click and the editor in two @touch @prove', async ({
   page,
 }) => {
   await page.goto('./');

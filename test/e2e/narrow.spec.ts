@@ -127,7 +127,7 @@ test.describe('on a 360x640 touch screen', () => {
     }
   });
 
-  test('the bar’s main buttons show text labels, and its icon buttons have accessible names @prove', async ({
+  test('the toolbar’s main buttons show text labels, and its icon buttons have accessible names @prove', async ({
     page,
   }) => {
     const visit = await on.freePlay(page);

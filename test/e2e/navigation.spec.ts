@@ -44,25 +44,25 @@ for (const [language, width, height] of [
   const { navigation: names, bar, buttons } = CATALOGUES[language];
   /** How to reach each screen. All but the guided intro start from the playground. */
   const places: Readonly<Record<string, (page: Page) => Promise<void>>> = {
-    'the opening': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),
+    'the guided intro': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),
     'the playground': waitForFreePlay,
-    'the gallery': (page) => go(page, names.systems),
-    Learn: (page) => go(page, names.learn),
+    'the case study gallery': (page) => go(page, names.systems),
+    'the lesson list': (page) => go(page, names.learn),
     'a lesson': async (page) => {
       await go(page, names.learn);
       await startLesson(page);
       await expect(page.locator('.lesson-caption')).toBeVisible();
     },
-    'a system': async (page) => {
+    'a case study': async (page) => {
       await go(page, names.systems);
       await openTrains(page, language);
       await titled(page, TRAINS[language].name, names.systems);
     },
-    'side by side': async (page) => {
+    'the side-by-side view': async (page) => {
       await on.button({ page }, bar.beside).click();
       await expect(page.locator('.lanes')).toBeVisible();
     },
-    More: (page) => on.openMenu({ page }, language),
+    'the More menu': (page) => on.openMenu({ page }, language),
   };
 
   for (const [place, reach] of Object.entries(places)) {
@@ -70,7 +70,7 @@ for (const [language, width, height] of [
       page,
     }) => {
       await page.setViewportSize({ width, height });
-      await presetLanguage(page, language, place !== 'the opening');
+      await presetLanguage(page, language, place !== 'the guided intro');
       await page.goto('./');
       await reach(page);
       await expect(page).not.toHaveTitle(words.app.name);
@@ -170,7 +170,7 @@ test('Back in a lesson goes to the previous step, even after a reload @prove', a
   await expect(page.locator('.lesson')).toHaveCount(0);
 });
 
-test('switching maps keeps the mode and traffic level @prove', async ({ page }) => {
+test('switching maps keeps the consistency mode and traffic level @prove', async ({ page }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
   await openFreePlay(page, `./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
   await on.destination({ page }, nav.india).press('Enter');

@@ -36,7 +36,7 @@ async function spot(page: Page): Promise<Locator> {
 
 for (const way of ['mouse', 'finger'] as const) {
   const tag = way === 'mouse' ? ' @prove' : ' @touch-only @prove';
-  test(`using a ${way}, the user can drop a message on the map and undo that, duplicate it and hold it${tag}`, async ({
+  test(`using a ${way}, the user can drop a message on the map, undo the drop, and duplicate or hold a message${tag}`, async ({
     page,
   }) => {
     await paying(page);
@@ -96,7 +96,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('in a comparison, dropping a message applies to every run that has that message @prove', async ({
+test('in the side-by-side view, dropping a message shows a note on a run that lacks it @prove', async ({
   page,
 }) => {
   await paying(page);

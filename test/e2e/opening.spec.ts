@@ -59,7 +59,7 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
     const said = await on.caption(visit).innerText();
     if (unless !== null && plain(said).includes(unless)) return;
     if (!(await next.isVisible())) return;
-    // Swallow the click if the intro has just advanced by itself; otherwise it would skip a step.
+    // Swallow the click if the intro has just advanced by itself, because the click would then skip a step.
     const guard = await visit.page.evaluateHandle((sentence) => {
       const controller = new AbortController();
       const swallow = (event: Event): void => {
@@ -192,7 +192,7 @@ for (const viewport of [
   });
 }
 
-test.describe('user input on the prerendered page, before the app’s script has loaded', () => {
+test.describe('the prerendered page, before the app’s script has loaded', () => {
   async function beforeScript(page: Page): Promise<{ visit: Visit; letScriptCome: () => void }> {
     let letScriptCome = (): void => undefined;
     const gate = new Promise<void>((resolve) => (letScriptCome = resolve));
@@ -227,7 +227,7 @@ test.describe('user input on the prerendered page, before the app’s script has
     await expect(on.caption(visit)).toHaveText(CATALOGUES.hi.opening.hello);
   });
 
-  test('pressing Skip before the script loads leads to free play once it has loaded @touch @prove', async ({
+  test('pressing Skip before the script loads opens the playground once it has loaded @touch @prove', async ({
     page,
   }) => {
     const { visit, letScriptCome } = await beforeScript(page);

@@ -20,7 +20,7 @@ async function openOperate(page: Page, view?: keyof typeof says.views): Promise<
   if (view) await press(page, says.views[view]);
 }
 
-test('the Operate panel shows the alerts raised by a partition, and prints an incident report with advice', async ({
+test('the monitoring panel shows the alerts raised by a partition, and prints an incident report with advice', async ({
   page,
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
@@ -93,7 +93,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   await expect(panel).toContainText(says.checklist.worst.no);
 });
 
-test('the “Break my system” search finds two racing payments under QUORUM, without clearing the fault-test results @prove', async ({
+test('the automatic search for violations (“Break my system”) finds two racing payments under QUORUM @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 10 }];

@@ -16,7 +16,7 @@ test.use({
   },
 });
 
-test('over plain HTTP, a run plays and its link can be copied to the clipboard', async ({
+test('over plain HTTP, a run plays and its share link can be copied to the clipboard', async ({
   page,
 }) => {
   const server = await preview({

@@ -112,7 +112,7 @@ test('the worker’s CSP blocks eval and fetch', async ({ page }) => {
   expect(await tryEvalAndFetch(await engineOf(page, '/'))).toEqual(REFUSED);
 });
 
-test.describe('on a host that sends no CSP header', () => {
+test.describe('on a web server that sends no CSP header', () => {
   test.use({ serviceWorkers: 'allow' });
 
   test('from the second visit on, the service worker adds the Content Security Policy to web worker scripts @prove', async ({

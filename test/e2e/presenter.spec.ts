@@ -57,7 +57,7 @@ test('a presentation remote steps forward and back through the guided intro @pro
   await expect(page.locator('.phone-row .mark-paid')).toHaveCount(0);
 });
 
-test('in free play, a presentation remote steps forward and back through events @prove', async ({
+test('outside the guided intro, a presentation remote steps forward and back through the run’s events @prove', async ({
   page,
 }) => {
   await on.freePlay(page);
@@ -145,13 +145,13 @@ test('the 20-minute presentation can be run from start to end with a presentatio
 
 const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'a fresh page': (page) => on.visit(page),
-  'free play': async (page) => on.skip(await on.visit(page)),
-  'side by side': async (page) => {
+  'the free-play view': async (page) => on.skip(await on.visit(page)),
+  'the side-by-side comparison': async (page) => {
     await on.freePlay(page);
     await page.getByRole('button', { name: /^Side by side/ }).click();
     await expect(page.locator('.lane .map-stage')).toHaveCount(3);
   },
-  'a shared link': (page) => page.goto(`./#${fragmentOf(runOf('ap'), 3_600_000)}`),
+  'a share link': (page) => page.goto(`./#${fragmentOf(runOf('ap'), 3_600_000)}`),
 };
 
 for (const [name, begin] of Object.entries(BEGINNINGS)) {
@@ -170,7 +170,9 @@ for (const [name, begin] of Object.entries(BEGINNINGS)) {
   });
 }
 
-test('Back exits presenter view without leaving the page @prove', async ({ page }) => {
+test('the browser’s Back button exits presenter view without leaving the page @prove', async ({
+  page,
+}) => {
   await on.freePlay(page);
   const before = page.url();
   await page.keyboard.press('PageDown');

@@ -30,7 +30,7 @@ export function fragmentOf(run: Run, playhead: Micros, more: Partial<LinkContent
   return encoded.value;
 }
 
-/** Opens a run's link at `playhead` and dismisses the shared-link banner. */
+/** Opens the run at `playhead` through a share link, and dismisses the banner that share links show. */
 export async function openRun(page: Page, run: Run, playhead: Micros): Promise<void> {
   await openFreePlay(page, `./#${fragmentOf(run, playhead)}`);
   await closeBanner(page);
@@ -72,7 +72,7 @@ async function offered(page: Page): Promise<Shared> {
   await page.getByRole('button', { name: 'Share' }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
-  // By default a share link includes other timeline branches only while one is being compared.
+  // Include the saved alternative runs. By default a share link has them only while one is being compared.
   const others = page.getByRole('checkbox', { name: /other branch/ });
   if ((await others.count()) > 0) await others.check();
   const url = await address.inputValue();
@@ -92,7 +92,7 @@ export async function expectHash(page: Page, hash: string): Promise<void> {
   await expect(page.getByRole('dialog')).toHaveCount(0);
 }
 
-/** Checks that a shared link replays to the same hashes in Node and in a fresh page. */
+/** Checks that a share link replays to the same hashes in Node and in a fresh page. */
 export async function expectSameReplay(page: Page, { fragment, link }: Shared): Promise<void> {
   const again = simulated(link.run, link.playhead);
   expect(again.prefixHash()).toBe(link.prefixHash);

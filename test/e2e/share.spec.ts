@@ -97,7 +97,7 @@ test('the exported map image is self-contained, with explicit sizes, fonts and c
   expect(pixels.yellow).toBeGreaterThan(5000);
 });
 
-test('a title with characters that XML forbids still exports a valid image @prove', async ({
+test('the exported map image is valid even if the run’s title has characters that XML forbids @prove', async ({
   page,
 }) => {
   const title = 'Bell\u0007tab\u000b<रात> & 🌧\uffff';
@@ -131,7 +131,7 @@ test('an image exported from a comparison contains the maps of all compared runs
   expect(texts.filter((text) => text === 'Vashi')).toHaveLength(3);
 });
 
-test('an embedded page fits any width and links to the full page @prove', async ({
+test('the app, embedded in an iframe, fits widths from 360 to 1000 px and links to the full page @prove', async ({
   page,
   context,
 }) => {

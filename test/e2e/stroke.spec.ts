@@ -57,7 +57,7 @@ for (const viewport of [
   { width: 390, height: 844 },
   { width: 360, height: 640 },
 ]) {
-  test.describe(`cutting links by dragging at ${viewport.width} x ${viewport.height}`, () => {
+  test.describe(`cutting network links on a ${viewport.width} x ${viewport.height} phone`, () => {
     test.use({ viewport });
     test('each predefined partition can be made with one straight swipe across its links @touch-only @prove', async ({
       page,
@@ -67,7 +67,7 @@ for (const viewport of [
   });
 }
 
-test('after a cut that causes no partition, the page names the link that still joins the sides @prove', async ({
+test('while a drag cuts too few network links for a partition, the map names the link that still joins the sides @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -112,7 +112,9 @@ test('touching with a second finger cancels a drag that would cut links @touch-o
   await expectCut(visit, []);
 });
 
-test('drawing a loop around a site cuts all its links @prove', async ({ page }) => {
+test('drawing a loop around a site on the map cuts all its network links @prove', async ({
+  page,
+}) => {
   const visit = await on.freePlay(page);
   const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
   await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {
@@ -126,7 +128,7 @@ test('drawing a loop around a site cuts all its links @prove', async ({ page }) 
   );
 });
 
-test('a cut that causes no partition reroutes messages, and a toast shows the extra latency @prove', async ({
+test('a link cut that causes no partition reroutes messages, and a toast shows the extra latency @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

@@ -13,7 +13,7 @@ const PHONE = { width: 360, height: 640 };
 
 /** Selects the layout regions: the map's overlays, the side column's sections and the bottom bar. */
 const PARTS = '.system-story, .map [data-map-overlay], .side > *, .bar';
-/** Selects the side-by-side view's layout regions, except the maps, which a phone scrolls out of view. */
+/** The layout regions of the side-by-side view. Excludes the maps, which scroll out of view on a phone. */
 const COMPARED_PARTS = '.lanes-head > *:not(h1), .lanes-track, .lanes-ends, .bar';
 
 /** Lists the elements that overlap another, extend beyond the window, or have overflowing text. */
@@ -77,7 +77,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
   // All case studies share one UI, so `npm test` checks just two: one with a register, one with multi-step payments.
   const tag = ['trains', 'upi'].includes(scenario.name) ? '' : ' @prove';
-  test(`${scenario.name}: each demo plays to its end without anything covering the dashboard${tag}`, async ({
+  test(`case study ${scenario.name}: each demo plays to its end without anything covering the dashboard${tag}`, async ({
     page,
   }) => {
     test.slow();
@@ -120,7 +120,7 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
   });
 }
 
-test('on a phone, one button opens the demos panel, and Back closes it @touch @prove', async ({
+test('on a phone, one button opens a case study’s list of demos, and the browser’s Back button closes it @touch @prove', async ({
   page,
 }) => {
   const { text } = await import('../../src/engine/systems/trains/text/en.ts');

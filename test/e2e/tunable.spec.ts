@@ -75,7 +75,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   });
 });
 
-test('a shared link carries the quorum settings to another visitor @touch @prove', async ({
+test('a share link carries the quorum settings to another visitor @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
@@ -127,7 +127,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
 });
 
-test('the example run for a quorum violation starts playing before the violation, and Back returns to the previous run @prove', async ({
+test('the quorum panel opens an example run that plays up to a violation, and Back returns to the previous run @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);

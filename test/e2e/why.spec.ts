@@ -56,7 +56,7 @@ async function expectLit(page: Page, cables: number): Promise<void> {
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   const tag = language === 'hi' ? ['@touch'] : ['@prove'];
   test(
-    `the “See why” panel explains a violation caused by a lost message: ${language}`,
+    `the “See why” panel explains a violation caused by a lost message, in language ${language}`,
     { tag },
     async ({ page, isMobile }) => {
       const press = (button: Locator): Promise<void> => (isMobile ? button.tap() : button.click());
@@ -127,7 +127,9 @@ test('pressing Next after jumping to a violation’s cause resumes the guided in
   await expect(page.getByRole('dialog')).toContainText(visit.words.opening.end);
 });
 
-test('the “See why” panel and the highlighted map pass axe @touch @prove', async ({ page }) => {
+test('the panel that explains a violation, and the map that highlights its cause, pass the axe accessibility check @touch @prove', async ({
+  page,
+}) => {
   const found: string[] = [];
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const visit = await opened(page, LOST_REPLICATION, language);

@@ -56,7 +56,7 @@ const LEFT: LinkBranch = {
   shownUntil: 4_000_000,
 };
 
-test('playback position, trace hash and branches are restored after the worker is killed at random times @prove', async ({
+test('the run, its playback position and its timeline branches survive when the web worker is killed at random times @prove', async ({
   page,
 }, info) => {
   await trackWorkers(page);

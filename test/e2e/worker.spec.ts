@@ -8,7 +8,7 @@ import { expect, test } from './steps/test.ts';
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 
 for (const mode of MODES) {
-  test(`the worker computes the same hash as Node: ${mode}, with five interventions${mode === 'ap' ? '' : ' @prove'}`, async ({
+  test(`the web worker computes the same trace hash as Node in mode ${mode}${mode === 'ap' ? '' : ' @prove'}`, async ({
     page,
   }) => {
     const run = runOf(mode);
@@ -46,7 +46,7 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Play', exact: true }).click();
-      // Four pages share the CPU and one is throttled, so only the test's own timeout applies.
+      // This wait has no timeout except the test's, since four pages share the CPU and one is throttled.
       await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair, {
         timeout: 0,
       });

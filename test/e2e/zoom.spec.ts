@@ -39,7 +39,7 @@ async function scale(page: Page, before: { readonly nodes: Readonly<Record<strin
 
 const whole = (visit: Visit) => on.button(visit, visit.words.map.wholeMap);
 
-test('the wheel zooms around the pointer, and dragging still cuts the right links @prove', async ({
+test('the mouse wheel zooms the map around the pointer, and dragging still cuts the right network links @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

@@ -104,7 +104,7 @@ describe('client retries', () => {
     }
   });
 
-  test('an operation counts as failed only if every attempt was rejected', () => {
+  test('a retried operation counts as failed only if every attempt was rejected', () => {
     const paid = pays(2000, 'north', 1);
     expect(outcomes(ran(retrying('same'), 9000, [crash(1000), paid]))).toEqual(['failed']);
     expect(outcomes(ran(retrying('same'), 9000, [paid, dropAnswer, crash(2600)]))).toEqual([
@@ -112,7 +112,7 @@ describe('client retries', () => {
     ]);
   });
 
-  test('a declined request is not retried', () => {
+  test('a payment declined for insufficient funds is not retried', () => {
     expect(outcomes(ran(retrying('new'), 9000, [pays(2000, 'north', 901)]))).toEqual(['declined']);
   });
 
@@ -204,7 +204,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
   );
 });
 
-test('when a host’s bounded queue counts only client requests, it rejects the excess instead of letting requests time out', () => {
+test('with a queue limit that applies only to client requests, excess requests are rejected and none times out', () => {
   const [inputs, requests] = (['inputs', 'requests'] as const).map((queueCounts) => {
     const hosts = HOSTS.map((id) => ({ id, site: id, queue: 2, queueCounts }));
     return ran(crowded(60, 500, 8000, { serviceMicros: ms(8) }, { hosts }), 10_000);
@@ -217,7 +217,7 @@ test('when a host’s bounded queue counts only client requests, it rejects the 
   expect(refused).toBe(requests!.read({ measure: 'requests', reason: 'overload' }));
 });
 
-describe('validation of retry and admission queue settings', () => {
+describe('validation of scenario settings', () => {
   test.each([
     [{ waitingRoom: { rate: -1 } }, 'waitingRoom.rate'],
     [{ timeline: [rate(1, 2.5)] }, 'timeline.0.value'],

@@ -38,9 +38,9 @@ const own = (service: Partial<ServiceSettings>, base = mumbai): Scenario => ({
 });
 
 describe.each(MODES)(
-  'the `asShipped` setting, which applies the real systems’ defaults, in mode %s',
+  'in mode %s, the `asShipped` setting (use the real systems’ defaults)',
   (mode) => {
-    it('each of the real systems’ defaults changes the simulator’s configuration even when it is applied alone', () => {
+    it('each real-system default, applied on its own, changes the simulator’s configuration', () => {
       const settings = writtenOut('mumbai', mode);
       const named = UPSTREAM_DEFAULTS.filter(
         ({ modes, sets }) => modes.includes(mode) && sets !== null,
@@ -54,7 +54,7 @@ describe.each(MODES)(
       }
     });
 
-    it('produces the same run as setting each upstream default explicitly', () => {
+    it('produces the same run as setting each of those defaults explicitly', () => {
       const settings = writtenOut('mumbai-island-cut', mode).map(({ path, value }) => ({
         path,
         value,
@@ -141,7 +141,7 @@ describe('applying real databases’ defaults (`asShipped`) when some settings a
     ]);
   });
 
-  it('keeps a value that the user set on a built-in scenario', () => {
+  it('`asShipped` keeps a value that the user set on a built-in scenario', () => {
     const settings = [{ path: 'services.main.dynamo.n', value: 4 }];
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ n: 4, stamp: 'client' });
   });
@@ -155,7 +155,7 @@ describe('applying real databases’ defaults (`asShipped`) when some settings a
   });
 });
 
-test('asShipped rejects a value that is not a boolean', () => {
+test('the `asShipped` setting (use the real systems’ defaults) rejects a value that is not a boolean', () => {
   const run = runOf({ settings: [{ path: 'asShipped', value: 3 }] });
   expect(resolveScenario(run)).toMatchObject({
     problem: { kind: 'wrong-type', path: 'asShipped' },

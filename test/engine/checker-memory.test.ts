@@ -8,7 +8,7 @@ import { operationId } from '../../src/engine/model.ts';
 import { asciiHistory } from '../property/ascii-histories.ts';
 import { litmus } from '../property/litmus.ts';
 
-test('the checker keeps proof that a version was overwritten only for the most recently overwritten versions', () => {
+test('the linearizability checker keeps the details of recently overwritten versions, and forgets those of older ones', () => {
   const retired = new RetiredVersions();
   // Clients 0 and 1 stop after 100 operations; client 2 continues.
   const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
@@ -23,7 +23,7 @@ test('the checker keeps proof that a version was overwritten only for the most r
   expect(retired.find(operationId(1, 100))).toBeUndefined();
 });
 
-test('the checker’s memory use stays small over a long history, and it still proves a stale read', () => {
+test('the linearizability checker uses little memory over a long history, yet still detects a stale read', () => {
   const used = Array.from({ length: 200 }, (_, at) => `A u x ${at} ${at + 1}\nB r x ${at + 1}`);
   const { records } = imported(litmus(`${used.join('\n')}\nC r x 150`))!;
   const checker = new RegisterChecker();
@@ -56,7 +56,7 @@ test('after a mode switch, reading a pre-switch version is a violation once a ne
   ).toBe(7);
 });
 
-test('after a mode switch, a version with no recorded write is accepted only once, and only if it predates the switch', () => {
+test('after a mode switch, the checker accepts a version with no recorded write only once, and only if it predates the switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

@@ -66,7 +66,7 @@ describe('the linearizability checker on recorded histories with known verdicts'
 /** Histories that are linearizable until their last event, each with the kind of violation it causes. */
 const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])[] = [
   [
-    'two payments from one version, and no cut at all',
+    'two concurrent updates of the same version',
     'fork',
     [
       [1, 'invoke', 'update', 1],
@@ -76,7 +76,7 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
     ],
   ],
   [
-    'a payment from a version another payment had replaced long before',
+    'an update of a version that an earlier update had already replaced',
     'fork',
     [...didUpdate(1, 0, 1), ...didUpdate(1, 1, 3), ...didUpdate(2, 0, 2)],
   ],
@@ -86,12 +86,12 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
     [...didWrite(1, 1), ...didRead(2, 0)],
   ],
   [
-    'a read of what a confirmed payment had replaced',
+    'a read of a value that an acknowledged update replaced',
     'stale',
     [...didUpdate(1, 0, 1), ...didRead(2, 0)],
   ],
   [
-    'a read of what was replaced, by somebody who had seen the payment before it was confirmed',
+    'a client reads a pending update’s value, then the value that it replaced',
     'backwards',
     [
       [1, 'invoke', 'update', 1],
@@ -102,33 +102,33 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
     ],
   ],
   [
-    'a read of an older value after a newer one was read, the write still open',
+    'a read of the old value after a pending write’s value was read',
     'backwards',
     [[1, 'invoke', 'write', 1], ...didRead(2, 1), ...didRead(3, 0)],
   ],
   [
-    'a read of an older value after a payment of unknown outcome was seen',
+    'a client reads the value of an update with unknown outcome, then the old value',
     'backwards',
     [[1, 'invoke', 'update', 1], [1, 'info', 'update', 1], ...didRead(2, 1), ...didRead(2, 0)],
   ],
   [
-    'a read of a write that was refused',
+    'a read of a failed write’s value',
     'thin-air',
     [[1, 'invoke', 'write', 1], [1, 'fail', 'write', 1], ...didRead(2, 1)],
   ],
   [
-    'a write that is refused after it was read',
+    'a write that fails after its value was read',
     'thin-air',
     [[1, 'invoke', 'write', 1], ...didRead(2, 1), [1, 'fail', 'write', 1]],
   ],
-  ['a read of a value nobody wrote', 'thin-air', didRead(2, 77)],
+  ['a read of a value that was never written', 'thin-air', didRead(2, 77)],
   [
-    'a payment declined after its result was seen',
+    'an update that is declined after its value was read',
     'thin-air',
     [[1, 'invoke', 'update', 1], ...didRead(2, 1), [1, 'ok', 'read', 0]],
   ],
   [
-    'a payment from the initial value that another value had already followed',
+    'an update’s value is read before the write that it builds on begins',
     'order',
     [
       [1, 'invoke', 'update', 1],
@@ -139,12 +139,12 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
     ],
   ],
   [
-    'a payment declined for what had been true before',
+    'an update that is declined because of an overwritten value',
     'stale',
     [...didWrite(1, 1), [2, 'invoke', 'update', 2], [2, 'ok', 'read', 0]],
   ],
   [
-    'a read of what two others had replaced, of which each was still read',
+    'a read of a value that was overwritten twice, with other reads in progress',
     'stale',
     [
       [4, 'invoke', 'read', null],
@@ -159,7 +159,7 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
     ],
   ],
   [
-    'a slow read of a value that was overtaken while it travelled',
+    'a slow read returns a value that another read shows was already overwritten',
     'stale',
     [
       [1, 'invoke', 'write', 1],
@@ -171,7 +171,7 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
     ],
   ],
   [
-    'two values that each must come before the other',
+    'two reads imply opposite orders for two concurrent writes',
     'stale',
     [
       [1, 'invoke', 'write', 1],
@@ -199,7 +199,7 @@ describe('the linearizability checker on histories with a known violation', () =
   });
 });
 
-test('the witness of a stale read names the update that overwrote the value', () => {
+test('the checker’s evidence for a stale read names the update that overwrote the value', () => {
   const { edges } = firstViolation([...didUpdate(1, 0, 1), ...didRead(2, 0)])!;
   expect(edges).toContainEqual({ from: 0, to: 1, why: 'update' });
 });
@@ -207,11 +207,11 @@ test('the witness of a stale read names the update that overwrote the value', ()
 /** Linearizable histories that a checker too strict about unknown outcomes would reject. */
 const KNOWN_GOOD: readonly (readonly [string, readonly Row[]])[] = [
   [
-    'an unknown write that never happened',
+    'a write with unknown outcome that never takes effect',
     [[1, 'invoke', 'write', 1], [1, 'info', 'write', 1], ...didRead(2, 0)],
   ],
   [
-    'an unknown write that happens long after',
+    'a write with unknown outcome that takes effect after a later write',
     [
       [1, 'invoke', 'write', 1],
       [1, 'info', 'write', 1],
@@ -221,15 +221,15 @@ const KNOWN_GOOD: readonly (readonly [string, readonly Row[]])[] = [
     ],
   ],
   [
-    'an unknown payment beside a payment from the same version',
+    'an update with unknown outcome that takes effect after a later update',
     [[1, 'invoke', 'update', 1], [1, 'info', 'update', 1], ...didUpdate(2, 0, 2), ...didRead(3, 1)],
   ],
   [
-    'a read that never came back',
+    'a read that gets no reply',
     [[3, 'invoke', 'read', null], ...didWrite(1, 1), [3, 'info', 'read', null]],
   ],
   [
-    'a declined payment that overlaps the payment which emptied the wallet',
+    'a declined update that saw the old value, concurrent with a successful update',
     [
       [1, 'invoke', 'update', 1],
       [2, 'invoke', 'update', 2],
@@ -250,20 +250,20 @@ const MUTANTS: Readonly<Record<string, (events: readonly HistoryEvent[]) => Hist
     const unknown = new Set(events.filter((e) => e.type === 'info').map((e) => e.operation));
     return events.filter((e) => !unknown.has(e.operation));
   },
-  'takes unknown for done': (events) =>
+  'treats unknown outcomes as successes': (events) =>
     events.map((e) =>
       e.type === 'info' && e.f !== 'read' ? { ...e, type: 'ok', version: e.operation } : e,
     ),
-  'takes failed for unknown': (events) =>
+  'treats failures as unknown outcomes': (events) =>
     events.map((e) => (e.type === 'fail' ? { ...e, type: 'info' } : e)),
-  'takes unknown for failed': (events) =>
+  'treats unknown outcomes as failures': (events) =>
     events.map((e) => (e.type === 'info' ? { ...e, type: 'fail' } : e)),
-  'forgets that a payment saw a version': (events) =>
+  'ignores which version an update read': (events) =>
     events.map((event) => {
       const { seen: _, ...e } = event;
       return e;
     }),
-  'ignores declined payments': (events) =>
+  'ignores the value that a declined update read': (events) =>
     events.map((e) =>
       e.type === 'ok' &&
       e.f === 'read' &&

@@ -71,19 +71,15 @@ describe('stale reads caused by clock errors when Raft serves reads under a leas
 
   test.each([
     ['the leader’s clock is slow', SLOW_LEADER],
-    ['the others’ clocks are fast', [0, 500_000, 450_000]],
-  ])(
-    'when %s by more than the drift bound allows, the violations are attributed to clock skew',
-    (_, drifts) => {
-      const shift =
-        drifts === SLOW_LEADER ? [] : [pay(ms(3780), 'ravi', 1), check(ms(3870), 'asha')];
-      const { violations } = read({}, drifts, shift);
-      expect(violations.length).toBeGreaterThan(0);
-      for (const { cause } of violations) {
-        expect(cause).toMatchObject({ kind: 'skew', lease: true, replica: 0 });
-      }
-    },
-  );
+    ['the followers’ clocks are fast', [0, 500_000, 450_000]],
+  ])('when %s beyond the drift bound, the violations are attributed to clock skew', (_, drifts) => {
+    const shift = drifts === SLOW_LEADER ? [] : [pay(ms(3780), 'ravi', 1), check(ms(3870), 'asha')];
+    const { violations } = read({}, drifts, shift);
+    expect(violations.length).toBeGreaterThan(0);
+    for (const { cause } of violations) {
+      expect(cause).toMatchObject({ kind: 'skew', lease: true, replica: 0 });
+    }
+  });
 
   test('drift within the bound causes no stale read, unless an injected bug ignores the bound', () => {
     const wide = { driftBound: 400_000 };
@@ -125,9 +121,9 @@ describe('last-writer-wins with correct and with skewed clocks', () => {
   ];
 
   test.each([
-    ['set wrong', { offsets: [-ms(10_000)] }],
-    ['slow', { drifts: [-500_000] }],
-    ['fast', { drifts: [0, 500_000, 500_000] }],
+    ['10 s behind', { offsets: [-ms(10_000)] }],
+    ['running slow', { drifts: [-500_000] }],
+    ['running fast', { drifts: [0, 500_000, 500_000] }],
   ])(
     'a clock that is %s causes violations and lost writes, and both are attributed to clock skew',
     (_, clocks) => {

@@ -48,7 +48,7 @@ const played = (scenario: Partial<Scenario>, until: number, acts: Intervention[]
 
 const everywhere = (items: readonly string[]) => HOSTS.map(() => items);
 
-test('the scripted list and text edits all succeed and converge after the repair', () => {
+test('in the CRDT case study, the scripted list and text edits all succeed and converge after the partition heals', () => {
   const simulation = played({}, ms(44_000), []);
   expect(simulation.hands.every(({ outcome }) => outcome === 'ok')).toBe(true);
   expect(shown(simulation, 'list')).toEqual(everywhere(['diyas', 'lamps']));
@@ -82,7 +82,7 @@ test('a client can read a list item at one replica and remove it at another, and
   expect(shown(simulation, 'list')).toEqual(everywhere([]));
 });
 
-test('removing text deletes the characters that the client saw, even after an insert has shifted them', () => {
+test('a removal from a text CRDT deletes the characters that the client saw, even after an insert has shifted them', () => {
   const simulation = played({ timeline: [] }, ms(5000), [
     act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये and sweets\nlamps' }),
     { kind: 'invoke', at: ms(2000), client: 'meera', act: { kind: 'check', key: 'page' } },
@@ -92,7 +92,7 @@ test('removing text deletes the characters that the client saw, even after an in
   expect(shown(simulation, 'page')).toEqual(everywhere(['For us: दीये sweets', 'lamps']));
 });
 
-test('CRDT operations round-trip through a shared link', () => {
+test('CRDT operations round-trip through a share link', () => {
   const acts = [
     act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये, 1' }),
     act(ms(2000), 'kabir', 'page', 'insert', { at: 0, text: '👩‍👩‍👧' }),

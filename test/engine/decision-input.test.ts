@@ -47,46 +47,48 @@ describe('parsing a table of round-trip times between sites', () => {
       'quoted cells': CSV.replaceAll(/[^,\n]+/g, '"$&"').replaceAll('.', ','),
       Markdown:
         '# Latency, in ms\n\n| Source | Mumbai | Delhi | Bengaluru |\n|---|--:|--:|--:|\n| **Mumbai** | | 30 | 25 |\n| **Delhi** | 30 | | 40.5 |\n| **Bengaluru** | 25 | 40.5 | |',
-      spaces:
+      'space-aligned columns':
         '           Mumbai  Delhi  Bengaluru\nMumbai     -  30  25\nDelhi      30  -  40.5\nBengaluru  25  40.5  -',
       'spaces and an empty diagonal':
         '           Mumbai  Delhi  Bengaluru\nMumbai             30     25\nDelhi      30             40.5\nBengaluru  25      40.5',
-      'a triangle lined up on the right':
+      'a right-aligned upper triangle':
         'Source  Mumbai  Delhi  Bengaluru\nMumbai       0     30         25\nDelhi               0       40.5',
-      'seconds named in the corner': 'RTT (s),Mumbai,Delhi\nDelhi,0.03\nBengaluru,25 ms,0.0405',
-      'microseconds named in the title':
+      'the unit (s) in the top-left cell':
+        'RTT (s),Mumbai,Delhi\nDelhi,0.03\nBengaluru,25 ms,0.0405',
+      'the unit (µs) in the title':
         'Round trips in µs\n,Mumbai,Delhi\nDelhi,30000\nBengaluru,25000,40500',
-      'a title and a corner that only look like units': `Regions in US\n${CSV.replace('Source', 'Region(s)')}`,
-      'a title, a BOM, empty rows and CRLF':
+      'labels that resemble units': `Regions in US\n${CSV.replace('Source', 'Region(s)')}`,
+      'a title, a byte order mark, empty rows and CRLF':
         `\uFEFFRound trips,P50\nYear,2025\n,,,\n${CSV.replace('\nDelhi', '\n\nDelhi')}Source: our probes`.replaceAll(
           '\n',
           '\r\n',
         ),
-      'an empty corner': TABS.replace('Source', ''),
-      'no corner': TABS.replace('Source\t', ''),
+      'an empty top-left cell': TABS.replace('Source', ''),
+      'no top-left cell': TABS.replace('Source\t', ''),
       'an empty first column': CSV.replaceAll(/^(?=.)/gm, ','),
       'row numbers':
         'No,Source,Mumbai,Delhi,Bengaluru\n1,Mumbai,,30,25\n2,Delhi,30,,40.5\n3,Bengaluru,25,40.5,',
-      'the names last':
+      'row names in the last column':
         'Mumbai,Delhi,Bengaluru,Source\n,30,25,Mumbai\n30,,40.5,Delhi\n25,40.5,,Bengaluru',
-      'another order and case':
+      'site names in mixed order and letter case':
         ',BENGALURU, mumbai ,delhi (ms)\nDelhi,40.5,30,0\nMumbai,25,-,30\nBengaluru,,25,40.5',
       'an upper triangle': ',Mumbai,Delhi,Bengaluru\nMumbai,,30,25\nDelhi,,,40.5\nBengaluru,,,',
       'a lower triangle without its diagonal': ',Mumbai,Delhi\nDelhi,30\nBengaluru,25,40.5',
-      'a lower triangle without corner or diagonal':
+      'a lower triangle without a top-left cell or diagonal':
         'Mumbai,Delhi,Bengaluru\nDelhi,30\nBengaluru,25,40.5',
-      'a lower triangle without corner or last column': 'Mumbai,Delhi\nDelhi,30\nBengaluru,25,40.5',
-      'two directions that are close': CSV.replace('Mumbai,,30', 'Mumbai,,29').replace(
+      'a lower triangle without a top-left cell or last column':
+        'Mumbai,Delhi\nDelhi,30\nBengaluru,25,40.5',
+      'slightly asymmetric times': CSV.replace('Mumbai,,30', 'Mumbai,,29').replace(
         'Delhi,30',
         'Delhi,31',
       ),
-      '0, a dash and n/a for not measured':
+      '0, a dash and n/a for missing values':
         ',Mumbai,Delhi,Bengaluru\nMumbai,0,0,25\nDelhi,30,0,-\nBengaluru,n/a,40.5,0',
-      units:
+      'a unit in the cells':
         ',Mumbai,Delhi,Bengaluru\nMumbai,,30 ms,0.025 s\nDelhi,0.03s,,40.5MS\nBengaluru,25,40500 µs,',
-      'a row of averages and a column of remarks':
+      'a row of averages and a column of comments':
         'Source,Mumbai,Delhi,Bengaluru,Owner\nMumbai,,30,25,ops\nDelhi,30,,40.5,\nBengaluru,25,40.5,,\nAverage,27.5,35,33,',
-      'two tables':
+      'its columns split over two tables':
         'Source,Mumbai\nDelhi,30\nBengaluru,25\n\nSource,Delhi\nMumbai,30\nBengaluru,40.5',
     }),
   )('gives the same latency matrix when the table is written with %s', (_, text) => {
@@ -96,26 +98,26 @@ describe('parsing a table of round-trip times between sites', () => {
 
   test.each([
     [
-      'a pair missing both ways',
+      'a site pair with no time in either direction',
       CSV.replace('40.5\n', '0\n').replace('40.5', ''),
       'Delhi–Bengaluru is missing',
     ],
-    ['a word', CSV.replace('Delhi,30', 'Delhi,slow'), 'Line 3, Delhi–Mumbai: “slow”'],
+    ['a non-numeric time', CSV.replace('Delhi,30', 'Delhi,slow'), 'Line 3, Delhi–Mumbai: “slow”'],
     ['a negative time', CSV.replace('25', '-25'), 'Line 2, Mumbai–Bengaluru: “-25”'],
-    ['a comma that may group', TABS.replace('25', '1,200'), 'Line 2, Mumbai–Bengaluru: the comma'],
+    ['an ambiguous comma', TABS.replace('25', '1,200'), 'Line 2, Mumbai–Bengaluru: the comma'],
     [
       'an unquoted decimal comma',
       CSV.replaceAll('.', ','),
       'Line 3, Delhi: “5” has no name above it',
     ],
-    ['a row twice', `${CSV}delhi,33,,40.5`, 'Line 5, Delhi–Mumbai: “33” differs'],
+    ['conflicting duplicate rows', `${CSV}delhi,33,,40.5`, 'Line 5, Delhi–Mumbai: “33” differs'],
     [
       'a row without a name',
       CSV.replace('Delhi,30', ',30'),
       'Line 3: the row with “30” has no name',
     ],
-    ['a corner that may be a site', 'A,B,C\nB,10\nC,25,20', 'Line 1: is “A” a data centre?'],
-    ['no names', '0,30\n30,0', 'No table of round trips'],
+    ['an ambiguous top-left cell', 'A,B,C\nB,10\nC,25,20', 'Line 1: is “A” a data centre?'],
+    ['a table without site names', '0,30\n30,0', 'No table of round trips'],
   ])('the parser rejects %s, with an error that says where the problem is', (_, text, message) => {
     expect(() => pasted(text)).toThrow(message);
   });
@@ -133,7 +135,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ]);
   });
 
-  test('the top-left cell is treated as a heading if the diagonal then holds plausible within-site latencies', () => {
+  test('the top-left cell is skipped as a label if that puts plausible within-site latencies on the diagonal', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
@@ -237,14 +239,14 @@ describe('the input file for comparing consistency levels (a decision file)', ()
     expect(() => fromFile(fileOf(more))).toThrow(message);
   });
 
-  test('is unchanged by saving and reloading it, or by sharing it as a link', () => {
+  test('is unchanged by saving and reloading it, or by a round trip through a share link', () => {
     const file = { ...DEFAULT_DECISION, deadline: 123_456, keys: 7 };
     expect(valueOf(files.readDecisionFile(files.decisionText(file)))).toEqual(file);
     expect(JSON.parse(decodeDecision(encodeDecision(file))!)).toEqual(file);
     expect(decodeDecision(encodeDecision(file).slice(0, -9))).toBeNull();
   });
 
-  test('a decision file can still be opened from a link made by the first release', () => {
+  test('a decision file can still be opened from a share link made by the first release', () => {
     const link = '1.G-hEgF8VSurAqhIYwViTjbGBjpFprE40kAbzTQyAHCNTIA3mj6YlGqQlAA';
     expect(fromFile(decodeDecision(link)!).decision).toMatchObject({
       data: 'money',

@@ -41,8 +41,8 @@ describe(
   () => {
     const NO = Infinity;
     /**
-     * Each row holds a failure, the expected latency in ms of one quorum round trip from each of the three cities, and
-     * each city's expected latency under Raft with the leader in Mumbai.
+     * Each row is [failure, quorum round-trip times, Raft latencies with the leader in Mumbai]. Each list holds the
+     * expected time in ms for each of the three cities.
      */
     const CALCULATED = [
       ['none', [25, 30, 25], [25, 55, 50]],
@@ -55,7 +55,7 @@ describe(
     ] as const;
 
     test.each(CALCULATED)(
-      'under the failure %s, each consistency level’s latency is within 1.5 ms of the calculated value @prove',
+      'in failure case %s (off: city isolated; apart: pair disconnected), latencies are within 1.5 ms of theory @prove',
       (failure, round, led) => {
         const times = (rounds: number) => round.map((ms) => rounds * ms);
         const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
@@ -144,7 +144,7 @@ describe(
       ['QUORUM', 'storm'],
       ['LOCAL_QUORUM', 'off:Delhi'],
     ] as const)(
-      'the grid cell for %s with the failure %s has the same anomaly counts as a standalone run @prove',
+      'the result for level %s in failure case %s has the same anomaly counts as a standalone run @prove',
       (level, failure) => {
         const { run, failures } = plan.rows.find((row) => row.level === level)!;
         const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
@@ -182,7 +182,7 @@ test('a run that branches off another run partway has the same trace hash as one
   expect(new Set(alone).size).toBe(failures.length);
 });
 
-test('messages use a direct link even when an indirect route is faster', () => {
+test('in the consistency level comparison, messages use the direct network link even when an indirect route is faster', () => {
   const roundTripsMs = [
     [0, 100, 20],
     [100, 0, 20],
@@ -283,7 +283,7 @@ test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
 );
 
 test.runIf(PROVE)(
-  'maximum throughput is reported as not reached if it exceeds the load that the engine can simulate',
+  'the load test reports that it did not reach maximum throughput if the engine cannot simulate that much load',
   { timeout: LONG },
   () => {
     const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });

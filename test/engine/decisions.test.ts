@@ -71,7 +71,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('re-enabling an event that a strategy disables voids the strategy’s guarantee', () => {
+  test('re-enabling an event that a strategy (a named group of settings) disables voids that strategy’s guarantee', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -112,7 +112,7 @@ describe('a setting whose value is a list', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('a strategy can choose the Raft voters, which decide which side of a partition is available', () => {
+  test('can choose the Raft voters, which decide which side of a partition is available', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);
@@ -141,7 +141,7 @@ describe('a setting whose value is a list', () => {
     expect(renamed).toEqual(voting(['x']));
   });
 
-  test('round-trips through a link', () => {
+  test('round-trips through a share link', () => {
     const run = runWith(board, { [MEMBERS]: ['a', 'b'] });
     expect(decodeLink(linkOf(run))).toMatchObject({ value: { run } });
   });

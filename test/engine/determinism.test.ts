@@ -17,7 +17,7 @@ function ended(simulation: Simulation, end = END): string {
   return simulation.traceHash();
 }
 
-describe.each(MODES)('determinism under %s', (mode) => {
+describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
   test('two simulations of the same run have the same hash at every second', () => {
     const [first, second] = [createSimulation(crowd(mode, 3)), createSimulation(crowd(mode, 3))];
     for (let at = SECOND; at <= END; at += SECOND) {
@@ -32,7 +32,7 @@ describe.each(MODES)('determinism under %s', (mode) => {
     );
   });
 
-  test('a clone taken at any time ends with the same hash, history and measures @prove', () => {
+  test('a clone taken at any time ends with the same trace hash, history and metrics as the original @prove', () => {
     const straight = createSimulation(crowd(mode, 5), { notes: true });
     const forks: Simulation[] = [];
     assert(

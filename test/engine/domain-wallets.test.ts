@@ -79,7 +79,7 @@ describe('domain invariant checks on a wallet that starts with Rs 100', () => {
   });
 });
 
-describe('wallet invariants in a simulated run', () => {
+describe('wallet invariant checks on the history of a run', () => {
   const paid = (mode: 'cp' | 'ap', ...amounts: readonly [number, number]): Simulation =>
     simulated(
       {
@@ -112,7 +112,7 @@ describe('wallet invariants in a simulated run', () => {
     expect(overselling!.checked).toBe(1);
   });
 
-  test('detects a negative balance returned to a client', () => {
+  test('a negative balance returned to a client is reported', () => {
     const { records } = imported(litmus('A w x 1\nB r x 1'))!;
     const below = records.map((record) =>
       record.op.f === 'read' ? { ...record, seen: { id: record.seen!.id, data: -5 } } : record,

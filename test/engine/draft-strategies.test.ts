@@ -56,7 +56,7 @@ function chosen(scenario: Scenario, name: string): Scenario {
 
 type Edit = (scenario: Scenario) => Scenario;
 
-/** One rename for each service, each key, and each other id that the strategies mention. */
+/** Edits that each rename one thing: a service, a key, or another id used in a settings preset (`strategies`). */
 function renamings(scenario: Scenario): [string, Edit][] {
   const said = JSON.stringify(scenario.strategies);
   const things = (['site', 'fibre', 'host', 'client'] as const).flatMap((what) =>
@@ -75,7 +75,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  '%s: renaming an id and applying a strategy (a named group of settings) give the same result in either order @prove',
+  'in scenario “%s”, renaming an id commutes with applying a strategy (a named group of settings) @prove',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))
@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a key keeps its strategy settings when it is renamed and no longer matches their key prefix', () => {
+test('a strategy (a named group of settings) that selects keys by prefix still applies to a key renamed without that prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {
@@ -106,7 +106,7 @@ test('a key keeps its strategy settings when it is renamed and no longer matches
   });
 });
 
-test('removing a key, service or client drops the strategy settings that name it, and any strategy left empty', () => {
+test('removing a key, service or client also removes it from every strategy (a named group of settings)', () => {
   const left: [Scenario, string[]][] = [
     [withoutWallet(NAMED, 'shared', 'list'), ['later-wins', 'shared-out', 'elsewhere', 'shops']],
     [withoutService(NAMED, 'shared'), ['later-wins', 'shared-out', 'elsewhere', 'shops']],
@@ -126,7 +126,7 @@ test('removing a key, service or client drops the strategy settings that name it
   expect(bare.invariants?.flatMap(({ promisedIn }) => promisedIn)).not.toContain('say-how-old');
 });
 
-test('when an item moves in its list, a strategy’s setting path such as `clients.2.deadline` is renumbered', () => {
+test('when the scenario editor moves an item in its list, a setting path such as `clients.2.deadline` is renumbered', () => {
   const { timeline } = played;
   const client = merging.clients.findIndex(({ id }) => id === 'kabir');
   const act = timeline.findIndex(({ kind }) => kind === 'heal');

@@ -9,7 +9,7 @@ const RELEASED: Record<string, Record<string, string[]>> = JSON.parse(
 );
 
 test.each(Object.entries(RELEASED))(
-  'every value exported by release %s is still exported with the same type',
+  'every value that the engine exported in release %s is still exported with the same type',
   (_, byType) => {
     const now = new Map(Object.entries(engine).map(([name, value]) => [name, typeof value]));
     const lost = Object.entries(byType).flatMap(([type, names]) =>

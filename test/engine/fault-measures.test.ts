@@ -52,7 +52,7 @@ test('when blocking messages between two hosts makes a read stale, the reported 
   expect(died.every(({ from, to }) => from === NARIMAN && to === ANDHERI)).toBe(true);
 });
 
-test('a stale read on a host isolated by blocked messages is attributed to the blocking, even if no write was sent there', () => {
+test('a stale read on a host isolated by a message block is attributed to the block, even if no write was sent to that host', () => {
   const simulation = play(3500, [
     pairs('block', 1000, ...allOf('andheri')),
     pay(2500, 'asha'),
@@ -111,7 +111,7 @@ test('with clock skew, last-writer-wins discards a payment in favour of an earli
   ]);
 });
 
-test('a request to a paused replica counts toward neither total nor sticky availability', () => {
+test('a request to a paused replica counts toward neither the `total` nor the `sticky` availability metric', () => {
   const paused = play(4000, [
     { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
     pay(2000, 'asha'),

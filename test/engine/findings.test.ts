@@ -113,7 +113,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
   );
 
   test.each(['saga', 'two-phase', 'growing'])(
-    'a payment above the balance is declined as insufficient under %s',
+    'a payment above the balance is declined and moves no money, with the payment strategy “%s”',
     (flow) => {
       const { answers, report } = reported(
         'upi',
@@ -127,7 +127,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
   );
 });
 
-describe('which invariants a run report marks as guaranteed', () => {
+describe('the invariants in a run report', () => {
   const scenario: Scenario = triangle(
     { switchable: true, keys: { stock: { kind: 'ledger', join: 'merge' } } },
     {
@@ -150,28 +150,28 @@ describe('which invariants a run report marks as guaranteed', () => {
   const ALWAYS = ['converged', 'nothing-lost'];
 
   test.each<[string, Partial<Run>, Intervention[], string[]]>([
-    ['as written', {}, [], ALWAYS],
-    ['under a strategy that overwrites', under('overwrite'), [], ['converged']],
-    ['under a setting that overwrites', { settings: [overwritten] }, [], ['converged']],
+    ['in AP mode with default settings', {}, [], ALWAYS],
+    ['with a last-writer-wins preset', under('overwrite'), [], ['converged']],
+    ['with last-writer-wins set directly', { settings: [overwritten] }, [], ['converged']],
     [
-      'where a log orders what would overwrite',
+      'with a last-writer-wins preset in CP mode',
       { ...under('overwrite'), mode: 'cp' },
       [],
       [...ALWAYS, 'not-below-zero'],
     ],
-    ['under the strategy that gives it', under('split'), [], [...ALWAYS, 'not-below-zero']],
-    ['under that strategy, undermined', under('split', overwritten), [], ['converged']],
-    ['after a switch away from its mode', under('vote'), [to('ap')], ALWAYS],
-    ['after a switch there and back', { mode: 'cp' }, [to('ap'), to('cp', 2000)], ALWAYS],
-    ['after a switch to its mode', {}, [to('cp')], ALWAYS],
+    ['with a preset of per-replica shares', under('split'), [], [...ALWAYS, 'not-below-zero']],
+    ['with shares but last-writer-wins', under('split', overwritten), [], ['converged']],
+    ['after a switch from a CP preset to AP', under('vote'), [to('ap')], ALWAYS],
+    ['after a switch to AP and back to CP', { mode: 'cp' }, [to('ap'), to('cp', 2000)], ALWAYS],
+    ['after a switch from AP to CP', {}, [to('cp')], ALWAYS],
     [
-      'before a switch that is yet to come',
+      'with a CP preset, if the run ends before its switch to AP',
       under('vote'),
       [to('ap', 5000)],
       [...ALWAYS, 'not-below-zero', 'no-double-spend'],
     ],
-    ['with the mode of its strategy overridden', { ...under('vote'), mode: 'ap' }, [], ALWAYS],
-  ])('the run report marks the expected invariants as guaranteed %s', (_, run, acts, expected) => {
+    ['with a CP preset overridden to AP mode', { ...under('vote'), mode: 'ap' }, [], ALWAYS],
+  ])('only the expected invariants are marked as guaranteed %s', (_, run, acts, expected) => {
     const { invariants } = reported(scenario, acts, run).report;
     expect(invariants.filter(({ promised }) => promised).map(({ name }) => name)).toEqual(expected);
   });

@@ -1,4 +1,4 @@
-/** Tests how metric filters and call traces report the effect of a saga's calls on other services. */
+/** Tests that metrics and call traces show which of a saga's calls took effect on other services. */
 import { expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
 import { parseScenario } from '../../src/engine/index.ts';
@@ -60,7 +60,7 @@ test.each([
   ['no-key', 1, 4600],
   [null, 0, 4800],
 ])(
-  'with the strategy %s, when a client retries before a slow reply arrives, the number of duplicate charges is %i',
+  'a retry before a slow reply charges twice only without an idempotency key (preset: %s, duplicate charges: %i)',
   (strategy, twice, balance) => {
     const slow = {
       kind: 'set',

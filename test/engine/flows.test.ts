@@ -99,7 +99,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     { abandoned: { reply: 'ok' } },
   );
 
-  test('an outbox acknowledges at once and delivers every credit after the repair', () => {
+  test('an outbox acknowledges each payment at once and delivers every credit after the partition heals', () => {
     expect(played(shop(own(outbox()), [...PAYMENTS, ...CUT]))).toMatchObject({
       answers: ['ok', 'ok', 'ok'],
       stages: ['paid', 'paid', 'paid'],
@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('when a payment would exceed the limit on money at risk, it moves to the stage named by `onExceeded`', () => {
+  test('a payment that would exceed the limit on acknowledged but undelivered money moves to the `onExceeded` stage', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -166,7 +166,7 @@ test('the built-in transaction definitions (`FlowTable`) pass the same validatio
     expect(checkFlow(table, '')).toBeNull();
 });
 
-describe('a checkout saga that reserves an item from a ledger, then charges for it', () => {
+describe('a checkout saga that reserves an item from a stock ledger, then charges for it', () => {
   const item = { service: 'stock', key: 'phones' };
   const checkout: FlowTable = {
     request: 'pay',
@@ -273,7 +273,7 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
   });
 
   test.each([en, hiLatn, hi])(
-    'in language number %#, the error message names the path and the bad value',
+    'in each language (case %#), the error message names the path and the bad value',
     (words) => {
       const sentence = (path: string, value: string): string => {
         const problem = problemOf(path, value)!;

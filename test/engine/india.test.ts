@@ -44,7 +44,7 @@ function between(
     }));
 }
 
-describe('with only the Mumbai-Delhi link cut', () => {
+describe('the India scenario with only the Mumbai-Delhi link cut', () => {
   test('messages are rerouted via Bengaluru and take 27.5 ms longer', () => {
     const simulation = createSimulation(run('ap', 'mumbai-delhi-line'));
     const travel = (from: number): { micros: number; via: Set<string> } => {

@@ -8,7 +8,7 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
   );
 }
 
-test('a parent that is reported late also becomes an ancestor of its child’s existing descendants', () => {
+test('when a version’s parent is reported late, the version’s existing descendants also gain that ancestor', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(3, 2);

@@ -72,7 +72,7 @@ describe('the linearization order that is shown to the user', () => {
   });
 
   it.each<Mode>(['cp', 'ap', 'tunable'])(
-    'is valid for two clients without faults, under %s',
+    'is valid for two clients without faults, in mode %s',
     (mode) => {
       const acts = [
         pay(ms(1200), 'asha', 100),

@@ -63,7 +63,7 @@ describe.each(['cp', 'tunable'] as const)(
   },
 );
 
-test('stale reads caused by retransmission are attributed to lag', () => {
+test('on a lossy network, stale reads caused by TCP retransmission delays are attributed to replication lag', () => {
   const { violations, staleReads } = measured('ap', 0.1);
   expect(staleReads).toBeGreaterThan(10);
   expect(new Set(violations.map(({ cause }) => cause.kind))).toEqual(new Set(['lag']));

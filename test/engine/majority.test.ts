@@ -7,7 +7,7 @@ import { check, ISLAND, ms, pay, simulated } from './runs.ts';
 const SOUTH = ['nariman-point', 'worli'];
 const EACH = 250;
 
-/** Partitions the southern sites at 2 s. From 4 s, once that is detected, both clients alternately pay and read. */
+/** Cuts the south off from the north at 2 s. From 4 s, after the cut is detected, both clients pay and read in turn. */
 function cutOff(service: Partial<ServiceSettings>, timeline: readonly Intervention[] = []) {
   const main: ServiceSettings = { ...mumbai.services['main']!, ...service };
   const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
@@ -50,7 +50,7 @@ describe('under Raft, only voters count towards the majority in the majority-ava
     },
   );
 
-  test('during joint consensus, a side does not count as a majority if it has a majority in only one of the two configurations', () => {
+  test('during joint consensus, a majority in only one of the two configurations does not count', () => {
     // The membership change begins during the partition, so the leader in the north cannot complete it.
     const hosts = [...SOUTH, 'bkc'];
     const named: Intervention = { kind: 'members', at: ms(3000), service: 'main', hosts };

@@ -24,7 +24,7 @@ function outcomesOf(interventions: Intervention[]) {
   };
 }
 
-test('a rejection that the user injects makes only the next request fail', () => {
+test('an error reply that the user injects makes only the client’s next request fail', () => {
   expect(outcomesOf([answer(), PAYS, checks(1500)])).toEqual({
     answers: ['failed', 600],
     violations: [],
@@ -38,7 +38,7 @@ test('a reply that the user injects causes no violation if it holds the current 
   });
 });
 
-test('an injected reply with an overwritten value is reported as a stale read', () => {
+test('if the user injects a reply that holds an outdated value, it is reported as a stale read', () => {
   expect(outcomesOf([answer(600), PAYS, checks(1500)])).toEqual({
     answers: [500, 600],
     violations: ['stale'],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-/** The first replication message of a test, as it appears in a violation's cause. */
+/** The fields that a violation's cause has if it blames the test's first replication message. */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
 
 function onlyViolation(harness: MeasureHarness): FoundViolation {
@@ -17,7 +17,7 @@ function onlyCause(harness: MeasureHarness): Omit<ViolationCause, 'reader' | 'at
   return cause;
 }
 
-test('attributes a fork (two updates of one version) to a partition that dropped the replication message', () => {
+test('a fork (two updates of one version) is attributed to the partition that dropped the replication message', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   const south = harness.pay(0);
@@ -30,7 +30,7 @@ test('attributes a fork (two updates of one version) to a partition that dropped
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'cut', fibre: 0, missed: south });
 });
 
-test('attributes a stale read to a partition when the write was stored as a hint and never sent', () => {
+test('a stale read is attributed to a partition when the write was stored as a hint and never sent', () => {
   const harness = new MeasureHarness();
   harness.cut(1);
   const paid = harness.pay(0);
@@ -66,7 +66,7 @@ test('a stale read is attributed to lag if the update was still in flight, even 
   expect(onlyCause(harness).kind).toBe('lag');
 });
 
-test('attributes a stale read to loss when the replication message was randomly dropped', () => {
+test('a stale read is attributed to message loss when the replication message was randomly dropped', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1), 'loss', 0);
@@ -74,14 +74,14 @@ test('attributes a stale read to loss when the replication message was randomly 
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'loss', missed: paid });
 });
 
-test('attributes a stale read to overload when a full queue rejected the replication message', () => {
+test('a stale read is attributed to overload when a full queue rejected the replication message', () => {
   const harness = new MeasureHarness();
   harness.die(harness.send(harness.pay(0), 0, 1), 'overload');
   harness.check(1);
   expect(onlyCause(harness).kind).toBe('overload');
 });
 
-test('a stale read is attributed to clock skew if the write arrived but an earlier write had a later timestamp', () => {
+test('a stale read is attributed to clock skew if the newer write arrived but lost to an older write’s timestamp', () => {
   const harness = new MeasureHarness();
   // Replica 1's clock is a minute ahead.
   const ahead = harness.write(1, 100, 61_000_000);
@@ -91,7 +91,7 @@ test('a stale read is attributed to clock skew if the write arrived but an earli
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'skew', missed: behind });
 });
 
-test('attributes a stale read to clock skew when the coordinator itself discarded the later write', () => {
+test('a stale read is attributed to clock skew when the coordinator itself discarded the later write', () => {
   const harness = new MeasureHarness();
   harness.pay(0, 61_000_000);
   harness.pay(0, 2_000_000);
@@ -99,7 +99,7 @@ test('attributes a stale read to clock skew when the coordinator itself discarde
   expect(onlyCause(harness)).toMatchObject({ kind: 'skew', replica: 0 });
 });
 
-test('attributes a stale read to a crash that erased the replicated write', () => {
+test('a stale read is attributed to a crash that erased the replicated write', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.deliver(harness.send(paid, 0, 1));
@@ -117,7 +117,7 @@ test('if the only replica holding a write crashes before replicating it, a stale
   expect(onlyCause(harness)).toMatchObject({ kind: 'crash', missed: paid });
 });
 
-test('attributes a stale read to a lost hint only if the hint was for the serving replica', () => {
+test('a stale read is attributed to a lost hint only if the hint was meant for the replica that served the read', () => {
   const noted = (owner: number): MeasureHarness => {
     const harness = new MeasureHarness();
     const version = harness.pay(0);
@@ -129,7 +129,7 @@ test('attributes a stale read to a lost hint only if the hint was for the servin
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('a stale read from several replicas is explained by the replica that the missed write would have reached first', () => {
+test('if several replicas served a stale read, the cause cites the one that the missed write would have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);
@@ -141,7 +141,7 @@ test('a stale read from several replicas is explained by the replica that the mi
   expect(onlyCause(harness)).toMatchObject({ kind: 'cut', fibre: 1, replica: 2 });
 });
 
-test('attributes a read of a never-written value (thin-air read) to a bug', () => {
+test('a read of a never-written value (thin-air read) is attributed to a bug', () => {
   const harness = new MeasureHarness();
   const read = harness.invoke(1, { f: 'read', key: 'wallet' });
   harness.complete(read, { seen: { id: 999, data: 1 }, answeredBy: [1] });

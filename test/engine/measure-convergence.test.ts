@@ -56,7 +56,7 @@ test('a crashed replica is ignored for convergence until it restarts', () => {
   expect(harness.measures().convergedAt).toBe(harness.now);
 });
 
-test('in a run without a heal, convergence is checked only in the last ten seconds', () => {
+test('if no partition heals during a run, convergence is checked only in the run’s last ten seconds', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   for (const to of [1, 2]) harness.deliver(harness.send(paid, 0, to));

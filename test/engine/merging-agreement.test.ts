@@ -6,7 +6,7 @@ import { isolation, pays, reported, triangle } from './small.ts';
 const held = (run: Simulation) => run.replicas.map(({ slot }) => run.held(slot, 'stock')!.data);
 
 test.each(['ledger', 'counter'] as const)(
-  'the replicas of a %s converge even if the coordinator crashes before persisting a change',
+  'the replicas of a %s CRDT converge even if the coordinator crashes before persisting a change',
   (kind) => {
     const scenario = triangle({ keys: { stock: { kind, join: 'merge' } } });
     for (const host of scenario.hosts) host.disk = { kind: 'constant', micros: ms(200) };

@@ -36,7 +36,7 @@ function wrongAccounts(simulation: Simulation): string[] {
   });
 }
 
-test('under random switches and faults, every acknowledged payment is carried over or reported as lost @prove', () => {
+test('under random mode switches and faults, every acknowledged payment is either kept or reported as lost @prove', () => {
   const switches = fc.array(fc.tuple(mode, time), { minLength: 1, maxLength: 3 });
   const payments = fc.array(time, { minLength: PAYMENTS, maxLength: PAYMENTS });
   const seeds = fc.integer({ min: 1, max: 1_000_000 });
@@ -58,7 +58,7 @@ test('under random switches and faults, every acknowledged payment is carried ov
   });
 }, 900_000);
 
-test('switching away from Raft does not report a write as lost when two unapplied log entries build on that write', () => {
+test('a write is not reported as lost if two later payments are still unapplied in the log when the service leaves Raft', () => {
   const interventions: Intervention[] = [
     // These extra payments are never sent; they only use up operation ids. Random delays are derived from those ids,
     // and the resulting delays reproduce the bug.
@@ -95,7 +95,7 @@ const simulationOf = (first: Mode, acts: Intervention[]): Simulation =>
 const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
 const heal: Intervention = { kind: 'heal', at: ms(8000), fibres: ISLAND };
 
-test('after a switch to CP, a payment on the minority side is reported as lost only when the partition heals and discards it', () => {
+test('after a switch to CP, a minority-side payment is not reported as lost until the partition heals', () => {
   const simulation = simulationOf('ap', [
     cut,
     pay(ms(3000), 'asha', 50),
@@ -113,7 +113,7 @@ test('after a switch to CP, a payment on the minority side is reported as lost o
   ]);
 });
 
-test('after a switch from CP to AP, a conflict with a commit from across the partition is blamed on the partition', () => {
+test('if a write made after a switch to AP conflicts with a CP write from across a partition, the partition is blamed', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),

@@ -82,7 +82,7 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
     expect(balances(simulation)).toEqual(same(470));
   });
 
-  test('when no side has a majority, switching to CP makes all requests fail until a majority is reconnected', () => {
+  test('if a second cut leaves no side with a majority, switching to CP fails all requests until a majority reconnects', () => {
     const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
     const simulation = played('ap', ms(10_000), [
       cut(ms(1000)),
@@ -121,7 +121,7 @@ describe('a replica that misses a mode switch', () => {
     },
   );
 
-  test('does not let its old, unreplicated payment overwrite newer ones, even after missing two switches', () => {
+  test('does not overwrite newer payments with an old, unreplicated one, even after missing two switches', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
       kind,
       at: ms(1005 + 6000 * i),
@@ -212,7 +212,7 @@ test('switching between AP and tunable changes only the quorum sizes', () => {
   expect(balances(simulation, SOUTH)).toEqual([450, 450]);
 });
 
-describe('a switch to AP when custom quorums are too large for the minority side', () => {
+describe('a switch to AP during a partition, when custom quorums are too large for the minority side', () => {
   const acts = [
     cut(ms(2000)),
     pay(ms(3000), 'asha', 50),
@@ -279,7 +279,7 @@ const someRun = fc.record({
   ]),
 });
 
-describe('a mode switch at an arbitrary time', () => {
+describe('switching the consistency mode mid-run', () => {
   test('the trace hash is the same whether the switch is scripted in advance or applied live to a clone @prove', () => {
     const moment = fc.integer({ min: ms(500), max: ms(6500) });
     forAll(25, someRun, moment, ({ seed, mode, switches, faults }, at) => {
@@ -351,7 +351,7 @@ describe('a mode switch at an arbitrary time', () => {
     return { ...fullEngineParts, protocols: Object.fromEntries(protocols) };
   };
 
-  test('loses payments if only one replica hands over its versions (injected bug)', () => {
+  test('the switch loses payments if an injected bug carries over only one replica’s data', () => {
     const alone = withBug((state, replica) =>
       'store' in state && replica !== 2 ? { ...(state as DynamoState), store: new Map() } : state,
     );
@@ -370,8 +370,8 @@ describe('a mode switch at an arbitrary time', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // Only the leader must know of the commit. So skip runs in which the client's replica (0) is a follower: it would
-    // learn of the commit by relaying the reply.
+    // This test needs a commit that only the leader knows of. Skip runs in which the client's replica (0) is a
+    // follower, because it would learn of the commit by relaying the reply.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];
@@ -384,7 +384,7 @@ describe('a mode switch at an arbitrary time', () => {
       (found) => found !== null,
     );
 
-  test('preserves log entries that a replica has not yet applied', () => {
+  test('a switch from CP to AP preserves Raft log entries that a replica has not yet applied', () => {
     const found = ledBySouth(fullEngineParts);
     expect(found.length).toBeGreaterThan(2);
     for (const each of found) expect([...each]).toEqual([500]);

@@ -99,7 +99,7 @@ test.each<[LatencySpec, number, number | null]>([
   },
 );
 
-test('the Raft-only engine accepts only plain Raft runs without membership changes', () => {
+test('`plainRaft` resolves a simple Raft run, but returns null for an AP run or one with a membership change', () => {
   const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };
   const cut: Intervention = { kind: 'cut', at: 5, fibres: ['harbour'] };
   expect(plainRaft(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(

@@ -24,7 +24,7 @@ const did = (process: number, f: string, value: unknown, key?: string): readonly
   [process, 'ok', f, value, key],
 ];
 
-describe('inferring which write each read of an imported history read from', () => {
+describe('inferring the reads-from relation of an imported history', () => {
   test('a CAS that writes the value it expects does not read from itself', () => {
     const { linearizable, of } = judged(1, [...did(0, 'cas', [1, 1]), ...did(1, 'read', 1)]);
     expect([linearizable, of('sequential'), of('read-committed')]).toEqual(['ok', 'ok', 'ok']);
@@ -43,7 +43,7 @@ describe('inferring which write each read of an imported history read from', () 
     ]);
   });
 
-  test('if a CAS expects a value that was never written and a read returns it, the checker proves an out-of-thin-air read', () => {
+  test('reading a value that a CAS expected but nobody wrote is proved to be an out-of-thin-air read', () => {
     const { of, ladder } = judged(1, [...did(0, 'cas', [2, 1]), ...did(0, 'read', 2)]);
     expect(of('read-your-writes')).toBe('violated');
     expect(ladder.rungs['read-your-writes'].proof?.kind).toBe('thin-air');
@@ -70,7 +70,7 @@ test('if an update reads a value older than its own session’s last write, read
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'violated', operations: [0, 1] });
 });
 
-test('the report counts operations, reads, concurrent and pending operations', () => {
+test('a history’s consistency report counts all operations, and how many of them are reads, concurrent or pending', () => {
   const { rungs, counts, worst } = modelReportOfRecorded(
     drawn('cas-register', 0)`
       []            write 1
@@ -165,7 +165,7 @@ test('bounded staleness accepts a read exactly at its version (k) and time (t) b
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });
 
-describe('the initial values of keys in an imported history', () => {
+describe('the initial value (`init`) of an imported history', () => {
   test('an initial value given as an object, such as { x: 1, y: 2 }, sets the initial value of each key', () => {
     const reads = [
       ...did(0, 'read', 1, 'x'),

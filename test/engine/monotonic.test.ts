@@ -34,7 +34,7 @@ const scenarioWith = (
         hosts: PLACES,
         initial: { wallet: 1_000_000 },
         ...settings,
-        // Only read repair spreads missed writes, and reads time out quickly.
+        // Read repair is the only way for a replica to catch up. Reads time out quickly.
         dynamo: { hintedHandoff: false, antiEntropyInterval: 0, readTimeout: ms(90) },
       },
     },
@@ -67,7 +67,7 @@ const DIRECTED_PAIRS = PLACES.flatMap((from) =>
   PLACES.filter((to) => to !== from).map((to): [string, string] => [from, to]),
 );
 
-/** Every 50 ms, blocks a new random third of the six directed host pairs. */
+/** Blocks each of the six directed host pairs with probability 1/3, drawn afresh every 50 ms. */
 const randomBlocks = (seed: number): Intervention[] =>
   Array.from({ length: 280 }, (_, step): Intervention[] => {
     const pairs = DIRECTED_PAIRS.filter((_, way) => hashIntegers([seed, step, way]) % 3 === 0);
@@ -103,7 +103,7 @@ test.each([
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // Uma's read starts after Anil's returns (2142 ms), but before his read repair arrives 20 ms later.
+        // Uma's read starts after Anil's read returns (2142 ms), but before his read repair arrives 20 ms later.
         check(ms(2142 + wait), 'uma'),
       ];
       expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);

@@ -174,7 +174,7 @@ function checksFrom(scenario: Scenario, at: readonly number[]): number[] {
   return simulation.history.map(({ finishedAt, invokedAt }) => finishedAt - invokedAt);
 }
 
-test('a replica that is blocked in one direction is asked last until the block ends', () => {
+test('a replica that is blocked in one direction is skipped by the coordinator’s quorum reads until the block ends', () => {
   const apart = { pairs: [['city-0-0', 'city-1-0']] as [string, string][] };
   const timeline: Intervention[] = [
     { kind: 'block', at: 2 * SECOND, ...apart },
@@ -198,7 +198,7 @@ test('a coordinator avoids a city while its link is slow, and prefers it again a
   expect(times).toEqual([NEAREST, NEXT, NEAREST]);
 });
 
-test('when one of a key’s replicas is down, a sloppy-quorum read prefers the other replica to a nearer fallback', () => {
+test('if one of a key’s two owners is down, a sloppy-quorum read asks the surviving owner, not a nearer fallback', () => {
   const { services, ...rest } = scenarioOf(
     { cities: 4, copies: 1, ways: [30, 10, 20, 25, 35, 15] },
     'ONE',

@@ -29,16 +29,16 @@ const CALM = '.'.repeat(12);
 
 test.each([
   ['is 0 if every request is answered, however slowly', '..ssss..dd..', 0],
-  ['is 0 while requests are only waiting', '....oooo', 0],
-  ['ends with the first answer, not with the last timeout', `..${'t'.repeat(30)}${CALM}`, 3010],
+  ['is 0 if the only unanswered requests are still pending', '....oooo', 0],
+  ['ends at the first success, not at the last timeout', `..${'t'.repeat(30)}${CALM}`, 3010],
   [
-    'ends with the last refusal if the next request comes much later',
+    'ends at the last failed request if the next request comes much later',
     `..rrr${' '.repeat(50)}.`,
     210,
   ],
   ['runs to the last failure if nothing is answered again', `..${'t'.repeat(30)}oo`, 3900],
-  ['goes on while most requests time out', `..${'tttt.'.repeat(8)}tttttt${CALM}`, 4610],
-  ['does not add up failures among mostly answered requests', 't....'.repeat(9), 110],
+  ['keeps growing while most requests time out', `..${'tttt.'.repeat(8)}tttttt${CALM}`, 4610],
+  ['does not merge isolated timeouts into one long outage', 't....'.repeat(9), 110],
   ['is the longer of two outages', `${'r'.repeat(10)}${CALM}${'r'.repeat(20)}${CALM}`, 1910],
 ])('an outage’s measured recovery time %s', (_, marks, millis) => {
   expect(rto(planted(marks))).toBe(millis);

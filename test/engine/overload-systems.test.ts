@@ -29,7 +29,7 @@ function measured(
 describe('the IRCTC case study: railway ticket booking under overload', () => {
   const under = (value: string): Setting[] => [{ path: 'strategy', value }];
 
-  test('every strategy receives the same burst of booking requests', () => {
+  test('the same burst of booking requests arrives under every overload-handling strategy', () => {
     const taps = (strategy: string) =>
       measured(IRCTC, ms(7000), [
         ...under(strategy),
@@ -63,7 +63,7 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
         expect(values['sold-twice']).toBe(0);
-        // No confirmed booking is lost: the ledger has at least as many berths taken as were confirmed to clients.
+        // No confirmed booking is lost: berths taken minus berths confirmed to clients is never negative.
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
@@ -86,7 +86,7 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
     ['room', 190, 200, 'waiting'],
   ] as const;
 
-  test('the timeline contains exactly the operator decisions listed in `DECISIONS`', () => {
+  test('the timeline consists of four operator decisions: three mode switches and a waiting room', () => {
     expect(BIG_BILLION_DAYS.scenario.timeline.map(({ id }) => id)).toEqual(
       DECISIONS.map(([id]) => id),
     );

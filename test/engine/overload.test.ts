@@ -123,7 +123,7 @@ describe.each(['cp', 'ap'] as const)(
   },
 );
 
-describe('hosts that take zero time to process a message', () => {
+describe('the time that a host takes to process a message', () => {
   test.each(['cp', 'ap'] as const)(
     'under %s, a processing time of zero is the default, and the queue limit then has no effect on the run',
     (mode) => {

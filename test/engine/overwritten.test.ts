@@ -1,4 +1,4 @@
-/** Tests that an overwritten write counts as lost only if the overwriting side could not have seen it. */
+/** Tests that an overwritten write counts as lost only if a partition hid it from the later writer. */
 import { expect, test } from 'vitest';
 import { SECOND, simulationOf, update } from './runs.ts';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -11,10 +11,10 @@ const NORTH = announces(3, 'station-master', 5);
 const SOUTH = announces(3, 'announcer', 5);
 
 test.each([
-  ['in fair weather', [NORTH, announces(12, 'announcer', 6)], []],
-  ['after the repair', [CUT, NORTH, heal(8), announces(12, 'announcer', 6)], []],
-  ['on the same side of a cut', [CUT, SOUTH, announces(12, 'meera', 6), heal(20)], []],
-  ['across a cut', [CUT, NORTH, announces(12, 'announcer', 6), heal(20)], [5]],
+  ['without a partition', [NORTH, announces(12, 'announcer', 6)], []],
+  ['after a partition heals', [CUT, NORTH, heal(8), announces(12, 'announcer', 6)], []],
+  ['within one partition side', [CUT, SOUTH, announces(12, 'meera', 6), heal(20)], []],
+  ['across a partition', [CUT, NORTH, announces(12, 'announcer', 6), heal(20)], [5]],
 ])(
   'a write overwritten %s counts as lost only if a partition hid it from the client that overwrote it',
   (_, interventions, lost) => {

@@ -68,7 +68,7 @@ test('a payment stays atomic if any replica of its coordinator crashes partway t
   }
 });
 
-test('a payment to a partitioned bank stays in transit and completes after the repair', () => {
+test('a payment to a partitioned bank stays in transit and completes after the partition heals', () => {
   const cut: Intervention = { kind: 'cut', at: SECOND, fibres: [LINE] };
   const heal: Intervention = { kind: 'heal', at: 40 * SECOND, fibres: [LINE] };
   const during = played(30 * SECOND, [cut, heal]);
@@ -118,7 +118,7 @@ test('validation rejects a payment coordinator in AP mode, an unknown bank and a
   );
 });
 
-test('invalid interventions on the payment coordinator are rejected', () => {
+test('switching the payment coordinator to AP mode is rejected, as is a payment to a key that belongs to no bank', () => {
   const simulation = played(SECOND);
   const at = 2 * SECOND;
   expect(

@@ -130,7 +130,7 @@ describe('the rules of an adaptive consistency policy', () => {
     );
   });
 
-  test('under Raft, a rule that refuses requests when peers are silent triggers only at the partitioned replica', () => {
+  test('under Raft, only the partitioned replica triggers the rule “refuse requests if peers are silent”', () => {
     const run = until(6, runWith({ rules: [ALONE] }, [isolateC(2500)], 'cp'));
     expect(changes(run)).toEqual(['3 c alone']);
     expect(run.policyChanges[0]!.seen).toEqual({ silent: [0, 1] });
@@ -181,7 +181,7 @@ describe('the rules of an adaptive consistency policy', () => {
   });
 });
 
-describe('a policy rule that makes a standby take over as primary', () => {
+describe('policy rules that force a takeover (a replica becomes primary without an election)', () => {
   const failover: PolicyRule = {
     id: 'failover',
     hosts: ['c'],
@@ -216,7 +216,7 @@ describe('a policy rule that makes a standby take over as primary', () => {
     expect(run.measures().lostWrites).not.toEqual([]);
   });
 
-  test('when a leader that is already the only voter is cut off again, it does not force a second takeover', () => {
+  test('a standby that has already taken over does not take over again when it is cut off a second time', () => {
     const faults = [isolateC(2000), rejoinC(5000), isolateC(6000)];
     expect(outcomesAt(until(9, withVoters(['a'], [failover], faults)), 2, 4200)).toEqual(
       new Set(['ok']),
@@ -324,7 +324,7 @@ describe('a policy that changes the consistency level of one replica during a ru
   });
 });
 
-describe('rating a policy’s decisions by comparing with the same run without the policy', () => {
+describe('metrics that rate the decisions of an adaptive consistency policy', () => {
   const verdicts = (policy: PolicySettings, faults: Intervention[], seconds = 9) => {
     const run = until(seconds, runWith(policy, faults));
     const at = (host: string) =>
@@ -335,11 +335,11 @@ describe('rating a policy’s decisions by comparing with the same run without t
     return { a: at('a'), c: at('c') };
   };
 
-  test('a policy rule is rated `needless` if it fired where QUORUM would have worked, and `blind` if it was needed but never fired', () => {
+  test('a rule is rated `needless` if it fired when QUORUM would have worked, and `blind` if it did not fire when needed', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('a rule is not rated `needless` or `blind` until five seconds after it fired or was first needed', () => {
+  test('a policy rule is rated `needless` or `blind` only after five seconds of evidence', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 

@@ -78,13 +78,13 @@ const THREE_PLACES = mumbai.sites.filter(({ id }) =>
 
 /** Test topologies, each with its replication factor N. Hosts beyond N serve as sloppy-quorum fallbacks. */
 export const QUORUM_TOPOLOGIES: readonly (readonly [name: string, stage: Scenario, n: number])[] = [
-  ['a copy at each of five places', topologyOf('five', mumbai.sites, 5), 5],
-  ['three copies on five places', topologyOf('three-of-five', mumbai.sites, 3), 3],
-  ['a copy at each of three places', topologyOf('three', THREE_PLACES, 3), 3],
-  ['five copies in two regions', topologyOf('two-regions', TWO_REGIONS, 5), 5],
-  ['one copy on five places', topologyOf('one-of-five', mumbai.sites, 1), 1],
-  ['two copies on five places', topologyOf('two-of-five', mumbai.sites, 2), 2],
-  ['four copies on five places', topologyOf('four-of-five', mumbai.sites, 4), 4],
+  ['a replica at each of five sites', topologyOf('five', mumbai.sites, 5), 5],
+  ['three replicas on five sites', topologyOf('three-of-five', mumbai.sites, 3), 3],
+  ['a replica at each of three sites', topologyOf('three', THREE_PLACES, 3), 3],
+  ['five replicas in two regions', topologyOf('two-regions', TWO_REGIONS, 5), 5],
+  ['one replica on five sites', topologyOf('one-of-five', mumbai.sites, 1), 1],
+  ['two replicas on five sites', topologyOf('two-of-five', mumbai.sites, 2), 2],
+  ['four replicas on five sites', topologyOf('four-of-five', mumbai.sites, 4), 4],
 ];
 
 export function withQuorums(topology: Scenario, setting: Setting): Scenario {

@@ -30,7 +30,7 @@ function expectCount(run: Simulation, reading: Reading, wanted: readonly Operati
 
 const island = testRun({ scenario: 'mumbai-island-cut', mode: 'cp', seed: 3 });
 
-describe('metrics computed from the history', () => {
+describe('metrics computed from a run with a partition', () => {
   const run = at(40, island);
   const value = valueIn(run);
   const { sites, clients, services } = run.scenario;
@@ -65,7 +65,7 @@ describe('metrics computed from the history', () => {
     expectCount(run, { measure: 'requests', ...filter }, closed.filter(holds));
   });
 
-  test('outcome counts, availability and amount match a recount', () => {
+  test('the outcome counts, availability and total amount paid match values computed directly from the operations', () => {
     const unanswered = closed.filter(({ outcome }) => /failed|unknown/.test(outcome!));
     expectCount(run, { measure: 'ok' }, closed.filter(isOk));
     expectCount(run, { measure: 'unanswered' }, unanswered);
@@ -192,7 +192,7 @@ describe('consistency metrics', () => {
     expect(versions(moment + 1)).toBe(1);
   });
 
-  test('a metric that names another strategy is measured in a separate run with the same seed', () => {
+  test('a metric that names another strategy (a preset of settings) is measured in a separate run with the same seed', () => {
     const hash = run.traceHash();
     const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
     const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));
@@ -203,7 +203,7 @@ describe('consistency metrics', () => {
   });
 });
 
-describe('metrics computed by the checkers', () => {
+describe('metrics of consistency anomalies', () => {
   const [cp, ap] = [at(13, island), at(13, { ...island, mode: 'ap' })];
 
   test('two payments based on the same version of the balance count as a double spend', () => {
@@ -224,7 +224,7 @@ describe('metrics computed by the checkers', () => {
     expect(valueIn(cp)({ measure: 'violations' })).toBe(0);
   });
 
-  test('the `regressions` metric counts reads that return less than the same client read from that key earlier', () => {
+  test('the `regressions` metric counts reads that return a lower value than the same client’s earlier read of that key', () => {
     const reads = ap.history.filter((one) => isOk(one) && one.op.f === 'read');
     const isLower: Test = (read) =>
       reads.some(

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-it('the public API lists five case studies, each with its thumbnail run and measurements', () => {
+it('the public API lists five case studies, each with the run shown in its thumbnail and with finite measurements', () => {
   expect(SYSTEMS.map(({ scenario, picture }) => `${scenario.name} ${picture}`)).toEqual([
     'trains cut-cp',
     'merging merge',

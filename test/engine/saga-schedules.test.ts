@@ -89,9 +89,9 @@ function shopDisagreements(run: Simulation): string[] {
   });
   return [
     heldIn(run, 'stock', 'stock:phones')[0]!.data! < 0 && 'oversold',
-    changeOf(run, 'stock', 'stock:phones') + ordered.size !== 0 && 'phones gone are not orders',
-    wrongBalance && 'money taken is not orders',
-    wrongReply && 'a reply is not true',
+    changeOf(run, 'stock', 'stock:phones') + ordered.size !== 0 && 'stock does not match orders',
+    wrongBalance && 'money debited does not match orders',
+    wrongReply && 'a reply contradicts the stored orders',
   ].filter((one) => one !== false);
 }
 
@@ -100,9 +100,9 @@ function lunchDisagreements(run: Simulation): string[] {
     const lunches = -changeOf(run, 'kitchen', key);
     const paid = -changeOf(run, 'pay', key) / 200;
     return [
-      paid !== lunches && 'payments are not lunches',
-      changeOf(run, 'orders', key) !== lunches && 'orders are not lunches',
-      changeOf(run, 'points', key) !== 10 * lunches && 'points are not lunches',
+      paid !== lunches && 'payments do not match meals',
+      changeOf(run, 'orders', key) !== lunches && 'orders do not match meals',
+      changeOf(run, 'points', key) !== 10 * lunches && 'loyalty points do not match meals',
     ].filter((one) => one !== false);
   });
 }
@@ -125,13 +125,13 @@ describe.each([
     disagreements: lunchDisagreements,
     delivered: (run: Simulation) => -changeOf(run, 'kitchen', 'pay:diner-1'),
     wrong: {
-      'dual-write': 'payments are not lunches',
-      'charge-first': 'orders are not lunches',
-      'refund-once': 'payments are not lunches',
-      'no-key': 'points are not lunches',
+      'dual-write': 'payments do not match meals',
+      'charge-first': 'orders do not match meals',
+      'refund-once': 'payments do not match meals',
+      'no-key': 'loyalty points do not match meals',
     },
   },
-])('$name under random crashes and partitions', (one) => {
+])('the saga of the $name case study under random crashes and partitions', (one) => {
   const { scenario, disagreements, delivered, wrong } = one;
 
   function settled(seed: number, strategy?: string): Simulation {

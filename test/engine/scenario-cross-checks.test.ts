@@ -27,7 +27,7 @@ const client = (fields: object) => (s: Scenario) => Object.assign(s.clients[0]!,
 const main = (fields: object) => (s: Scenario) => Object.assign(s.services['main']!, fields);
 const withCrowd = (fields: object) => (s: Scenario) => (s.crowd = { ...crowd, ...fields });
 
-/** Invalid scenario edits, keyed by the kind and then the field path of the error that each causes. */
+/** Edits that make a scenario invalid, indexed by the expected error: first its kind, then its field path. */
 const EDITS: Partial<Record<ProblemKind, Record<string, Edit>>> = {
   'unknown-reference': {
     'clients.0.site': client({ site: 'pune' }),

@@ -31,25 +31,25 @@ function scenarioIn(bytes: Uint8Array): unknown {
   return read.ok ? read.file.run.scenario : read.problem;
 }
 
-describe('a scenario file gives the same scenario whatever its encoding or formatting', () => {
+describe('the encoding and formatting of a scenario file', () => {
   test.each([
-    ['as it is', utf8(CLEAN)],
-    ['with a mark in front', utf8(`\ufeff${CLEAN}`)],
-    ['in UTF-16', utf16(`\ufeff${CLEAN}`, true)],
-    ['in UTF-16, the other way round', utf16(`\ufeff${CLEAN}`, false)],
-    ['in UTF-16 without a mark', utf16(CLEAN, true)],
-    ['in UTF-16 without a mark, the other way round', utf16(CLEAN, false)],
+    ['as plain UTF-8', utf8(CLEAN)],
+    ['with a byte order mark', utf8(`\ufeff${CLEAN}`)],
+    ['in UTF-16LE', utf16(`\ufeff${CLEAN}`, true)],
+    ['in UTF-16BE', utf16(`\ufeff${CLEAN}`, false)],
+    ['in UTF-16LE without a byte order mark', utf16(CLEAN, true)],
+    ['in UTF-16BE without a byte order mark', utf16(CLEAN, false)],
     ['in Windows-1252', windows(CLEAN)],
-    ['with the line ends of Windows', utf8(CLEAN.replaceAll('\n', '\r\n'))],
-    ['with those of old Macs', utf8(CLEAN.replaceAll('\n', '\r'))],
-    ['indented by spaces of the web', utf8(CLEAN.replaceAll('  ', '\u00a0\u202f'))],
-    ['with commas after the last items', utf8(CLEAN.replaceAll(/\n( *[}\]])/g, ',\n$1'))],
+    ['with CRLF line endings', utf8(CLEAN.replaceAll('\n', '\r\n'))],
+    ['with CR line endings', utf8(CLEAN.replaceAll('\n', '\r'))],
+    ['with non-breaking spaces as indentation', utf8(CLEAN.replaceAll('  ', '\u00a0\u202f'))],
+    ['with trailing commas', utf8(CLEAN.replaceAll(/\n( *[}\]])/g, ',\n$1'))],
     ['with comments', utf8(`// ours\n# and theirs\n${CLEAN.replace(',', ', /* a\nb */')}`)],
-    ['in a fence', utf8(`\`\`\`json\n${CLEAN}\n\`\`\`\n`)],
-    ['as a chat gave it', utf8(`Here you are:\n\n~~~\n${CLEAN}\n~~~\nIt has [5] places.`)],
-    ['with half a fence', utf8(`${CLEAN}\n\`\`\``)],
-    ['with a field that stands twice and says the same', utf8(CLEAN.replace('{', '{"version":1,'))],
-    ['with the schema it is checked by', utf8(CLEAN.replace('{', '{"$schema":"x.json",'))],
+    ['in a Markdown code fence', utf8(`\`\`\`json\n${CLEAN}\n\`\`\`\n`)],
+    ['inside a chat reply', utf8(`Here you are:\n\n~~~\n${CLEAN}\n~~~\nIt has [5] places.`)],
+    ['with only a closing code fence', utf8(`${CLEAN}\n\`\`\``)],
+    ['with a field repeated with the same value', utf8(CLEAN.replace('{', '{"version":1,'))],
+    ['with a `$schema` field', utf8(CLEAN.replace('{', '{"$schema":"x.json",'))],
   ])('the scenario is the same when the file is written %s', (_, bytes) => {
     expect(scenarioIn(bytes)).toEqual(NOTED);
   });
@@ -222,14 +222,14 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
 
   test('writing a time as a string with the unit `us` gives the same scenario as the bare number @prove', () => {
     let times = 0;
-    // The file is reparsed for every number, so skip scenarios with many clients, which only repeat fields.
+    // Skip scenarios with many clients: they cover no new fields, and the file is reparsed for every number.
     for (const scenario of [...BUILT_IN.filter(({ clients }) => clients.length < 50), RICH]) {
       const again = (value: unknown, path: readonly string[]): void => {
         if (typeof value === 'object' && value !== null) {
           for (const [name, part] of Object.entries(value)) again(part, [...path, name]);
           return;
         }
-        // Skip strategy values: they are parsed only when their strategy is chosen.
+        // Skip the settings presets (`strategies`): their values are parsed only when a preset is chosen.
         if (typeof value !== 'number' || path[0] === 'strategies') return;
         const draft = structuredClone(scenario) as unknown;
         const parent = path

@@ -27,7 +27,7 @@ test.each([
   expect(nameProblem(text, 'id')).not.toBeNull(),
 );
 
-test('renaming with Unicode and spaces leaves a scenario shareable and its trace hash unchanged', () => {
+test('giving sites and clients names with Unicode or spaces keeps a scenario shareable and its trace hash unchanged', () => {
   const mumbai = builtIn('mumbai')!;
   const named = [
     [{ what: 'site', id: 'bkc' }, 'Head Office'],

@@ -36,7 +36,7 @@ const fullWidth = (text: string): string =>
 
 /** Fields whose spelling is never normalized, because they hold free text or values that are matched by prefix. */
 const FREE = new Set(['note', 'path', 'payees']);
-/** Fields that declare a name, where case is significant. */
+/** Fields that define a new name. Their letter case is never normalized. */
 const DECLARES = new Set(['id', 'name', 'region', 'by']);
 const ofWords =
   (change: (text: string) => string): Retype =>
@@ -46,9 +46,9 @@ const ofWords =
 const VARIANTS: Readonly<Record<string, Retype>> = {
   'numbers and booleans in quotes': (value) =>
     typeof value === 'string' ? value : ` ${String(value)}`,
-  'the other letter case': ofWords(swapCase),
+  'swapped letter case': ofWords(swapCase),
   'full-width letters': ofWords(fullWidth),
-  'spaces around texts': (value, field) =>
+  'spaces around strings': (value, field) =>
     typeof value === 'string' && !FREE.has(field) ? ` ${value}\u00a0` : value,
 };
 
@@ -65,13 +65,13 @@ describe.each([...BUILT_IN, RICH])('spelling variations of the scenario $name', 
   });
 });
 
-test('field names and units are case-insensitive', () => {
+test('a scenario file’s field names and units are case-insensitive', () => {
   const { duration: _, detectionDelay, ...rest } = mumbai;
   const typed = { ...rest, ' Duration': '60 S', DETECTIONDELAY: detectionDelay };
   expect(opened(typed)).toEqual(opened(mumbai));
 });
 
-test('the spelling of a run’s scenario name, settings and interventions is normalized', () => {
+test('opening a run file corrects the letter case of its names and converts quoted numbers and booleans', () => {
   const clean = runOf({
     mode: 'tunable',
     settings: [
@@ -112,7 +112,7 @@ test.each(['Two cities', 'दो शहर', 'Café <b>&</b> 🌧', '東京/大�
   },
 );
 
-describe('input that is still invalid after its spelling is normalized', () => {
+describe('scenario input that is still invalid after its spelling is normalized', () => {
   test.each(['1,500', '', '0x10', '12 apples', 'Infinity'])(
     '"%s" is not accepted as a number',
     (duration) => {

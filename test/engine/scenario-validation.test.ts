@@ -93,7 +93,7 @@ describe('the built-in scenarios', () => {
     }
   });
 
-  test('mumbai-island-cut has two clients per site and five wallets, each used on both sides', () => {
+  test('mumbai-island-cut has two clients per site and five wallets, each used on both sides of its partition', () => {
     expect(crowd.clients).toHaveLength(10);
     for (const site of crowd.sites) {
       expect(crowd.clients.filter((client) => client.site === site.id)).toHaveLength(2);
@@ -241,7 +241,7 @@ describe('scenario validation, which reports the kind and the field of each prob
       ['services.main.read', 6, 'too-many-copies'],
       ['services.main.dynamo', { n: 6 }, 'too-many-copies'],
       ['fibres.0.latency.min', 19_000, 'contradicts'],
-      // A maximum below the default `electionTimeoutMin` is rejected too.
+      // This maximum contradicts the default `electionTimeoutMin`, which is higher.
       ['services.main.raft', { electionTimeoutMax: 100_000 }, 'contradicts'],
     ];
     for (const [path, value, kind] of cases) {
@@ -329,7 +329,7 @@ describe('resolving a run’s mode and settings', () => {
     expect(resolved.value.fibres[3]!.loss).toBe(0.25);
     expect(resolved.value.clients[1]!.deadline).toBe(500_000);
     expect(resolved.value.services['main']!.dynamo).toEqual({ hintedHandoff: false });
-    expect(mumbai.fibres[3]!.loss, 'the library itself is untouched').toBeUndefined();
+    expect(mumbai.fibres[3]!.loss, 'the built-in scenario is not mutated').toBeUndefined();
   });
 
   test.each([
@@ -350,7 +350,7 @@ describe('resolving a run’s mode and settings', () => {
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
 
-  test('a run with an unknown scenario, link or mode is rejected', () => {
+  test('a run with an unknown scenario, network link or mode is rejected', () => {
     expect(resolveScenario(runOf({ scenario: 'pune' }))).toMatchObject({
       problem: { kind: 'unknown-reference', path: 'scenario' },
     });
@@ -376,7 +376,7 @@ const services = (run: Run) => resolveServices(resolved(run));
 
 describe('resolving the guided intro’s scenario without the validation schema', () => {
   const modes: readonly (Mode | undefined)[] = [undefined, 'cp', 'ap', 'tunable'];
-  test.each(modes)('gives the same result as the schema under %s', (mode) => {
+  test.each(modes)('gives the same result as the schema when the mode is %s', (mode) => {
     const plain = runOf({ scenario: mumbai.name, ...(mode && { mode }) });
     expect(resolveScenario(plain)).toEqual({ ok: true, value: plainScenario(plain) });
   });

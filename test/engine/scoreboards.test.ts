@@ -52,7 +52,7 @@ it('the `money-created` metric and its per-payment breakdown both match the rise
   expect(group!.listed).toHaveLength(CASES_MAX);
 });
 
-it('the scoreboard counts money in transit and pending payments during a partition @prove', () => {
+it('a case study’s metrics count money in transit and pending payments during a partition @prove', () => {
   const { run, value, cases, casesAmount, count } = play('upi-evening', { strategy: 'storm' }, 98);
   const missing = 3 * 5000 + 240 * 10_000 - sum(balances(run, 'bank-'));
   // Allow a difference of one payment (up to ₹1,000), because a follower may not have applied the latest one yet.
@@ -69,7 +69,7 @@ it('the scoreboard counts money in transit and pending payments during a partiti
   expect(cases('other-banks-answered')).toMatchObject([{ kind: 'unanswered', count: unanswered }]);
 });
 
-it('the scoreboard’s overdrafts and lost debits match the wallets’ balances @prove', () => {
+it('the Paytm case study’s metrics for overdrafts and lost debits match the wallets’ balances @prove', () => {
   const merged = play('paytm', { variant: 'wallet' }, 60);
   const overdrawn = -sum(balances(merged.run, 'wallet').filter((balance) => balance < 0));
   expect(overdrawn).toBeGreaterThan(100);
@@ -94,7 +94,7 @@ it('the scoreboard’s overdrafts and lost debits match the wallets’ balances 
   ]);
 });
 
-it('the scoreboard’s totals for late-declined card sales and for queued bank (NEFT) transfers match the balances @prove', () => {
+it('the reported totals for card sales declined later and for queued bank (NEFT) transfers match the balances @prove', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -
@@ -107,7 +107,7 @@ it('the scoreboard’s totals for late-declined card sales and for queued bank (
   expect([value('cards-declined-later'), owed('terminals-', 'cards')]).toEqual([300, 300]);
 });
 
-it('the scoreboard’s counts of refused reads and sold seats match the operation history', () => {
+it('the case studies’ metrics for refused reads and sold seats match the operation history', () => {
   const trains = play('trains', { variant: 'cut', strategy: 'wait' }, 45);
   const refused = trains.count((one) => one.op.f === 'read' && isUnanswered(one));
   expect(refused).toBeGreaterThan(40);

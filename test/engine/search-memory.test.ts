@@ -10,7 +10,7 @@ test('the linearizability search’s cache retains every configuration and count
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('the search skips a state that it has already reached without using more operations of unknown outcome', () => {
+test('the linearizability search revisits a state only if the new path uses fewer unknown-outcome operations of some kind', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

@@ -1,4 +1,4 @@
-/** Tests that fixed histories catch typical checker bugs, each simulated by distorting the real checker's input. */
+/** Histories that would expose typical checker bugs. Each test imitates a bug by altering the checker's input. */
 import { describe, expect, test } from 'vitest';
 import { judgeLinearizable, operationsOf } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
@@ -63,7 +63,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     ]),
     truth: true,
   },
-  'takes unknown for done': {
+  'treats an unknown outcome as success': {
     says: mangled((events) =>
       events.map((event) => (event.type === 'info' ? { ...event, type: 'ok' } : event)),
     ),
@@ -74,7 +74,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     ]),
     truth: true,
   },
-  'takes failed for unknown': {
+  'treats a failure as an unknown outcome': {
     says: mangled((events) =>
       events.map((event) => (event.type === 'fail' ? { ...event, type: 'info' } : event)),
     ),
@@ -110,7 +110,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     caughtBy: history('register', 0, didRead(1, 7)),
     truth: false,
   },
-  'ignores a failed cas': {
+  'ignores a failed compare-and-set': {
     says: mangled((events) => {
       const failed = operationsOf(events).filter(({ type }) => type === 'fail');
       const left = new Set(failed.flatMap(({ call, end }) => [call, end]));
@@ -123,7 +123,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     ]),
     truth: false,
   },
-  'judges each key of a transaction alone': {
+  'checks each key of a transaction separately': {
     says: (input) =>
       ['x', 'y'].every((key) => holds({ ...input, events: ofKey(input.events, key) })),
     caughtBy: drawn('multi-register', { x: 0, y: 0 })`
@@ -131,7 +131,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
        [-]  txn [["read", "x", null], ["read", "y", null]] → [["read", "x", 1], ["read", "y", 0]]`,
     truth: false,
   },
-  'forgets that a payment saw what it changed': {
+  'treats a read-modify-write as a blind write': {
     says: mangled((events) =>
       events.map((event) => {
         if (event.f !== 'update') return event;
@@ -149,9 +149,9 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
 };
 
-describe('a fixed example history exposes each deliberately faulty checker', () => {
+describe('deliberately faulty linearizability checkers', () => {
   test.each(Object.entries(MUTANTS))(
-    'the example history exposes a faulty checker that %s',
+    'a fixed example history exposes a checker that %s',
     (_, { says, caughtBy, truth }) => {
       expect(holds(caughtBy)).toBe(truth);
       expect(says(caughtBy)).toBe(!truth);

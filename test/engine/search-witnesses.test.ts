@@ -8,33 +8,33 @@ type Drawing = readonly [name: string, history: RecordedHistory];
 
 const LINEARIZABLE: readonly Drawing[] = [
   [
-    'a transaction reads what every key held at first, or is not told',
+    'transactions read a key’s initial value, or leave the value read unspecified (null)',
     drawn('multi-register', 0)`
     []   txn [["write", "y", 1], ["read", "x", null]]
       [] txn [["read", "x", 0], ["read", "y", 1]]`,
   ],
   [
-    'what was in a queue at first comes out in its order',
+    'a queue’s initial elements are dequeued in order',
     drawn('queue', [1, 2])`
     []     dequeue → 1
       []   dequeue → 2
         [] dequeue → null`,
   ],
   [
-    'a transaction sees what it wrote itself, and what another writes meanwhile',
+    'a transaction reads its own write and that of a concurrent transaction',
     drawn('multi-register', { x: 0, y: 0 })`
     [---] txn [["r", "x", 0], ["w", "x", 1], ["r", "x", 1], ["r", "y", 1]]
      [-]  txn [["w", "y", 1]]`,
   ],
   [
-    'whoever was paid has an account',
+    'a bank transfer creates the payee’s account',
     drawn('bank', { a: 2 })`
     []     transfer {"from": "a", "to": "b", "amount": 1}
       []   read → {"a": 1, "b": 1}
         [] read → {"b": 1, "a": 1}`,
   ],
   [
-    'those who never said what they took had the more urgent first',
+    'dequeues of unknown outcome account for the elements that other dequeues skip',
     drawn('queue', [])`
     [-------]                 enqueue "late"
      []                       enqueue "early"
@@ -68,26 +68,26 @@ interface ExpectedWitness extends Pick<Witness, 'operations' | 'blame'> {
 
 const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
   [
-    'what was written only later was not there to be read',
+    'a read returns a value that is written only after the read ends',
     drawn('cas-strict', 0)`
     []   read → 1
       [? write 1`,
     { operations: [0], blame: 0, fine: [0] },
   ],
   [
-    'a compare-and-set that was refused, though the value was right',
+    'a compare-and-set fails although the register holds the expected value',
     drawn('cas-strict', 0)`[x cas [0, 1]`,
     { operations: [0], blame: 0 },
   ],
   [
-    'where nobody can tell whose value was seen there is no circle',
+    'a compare-and-set sees a stale value whose writer is ambiguous, so no cycle is given',
     drawn('cas-register', 0)`
     []   cas [0, 1]
       [] cas [0, 0]`,
     { operations: [0, 1], blame: 1 },
   ],
   [
-    'a write that was refused after it had been read',
+    'a write fails after its value has been read',
     drawn('register', 0)`
     [----x write 1
      [-]   read → 1
@@ -95,14 +95,14 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [0, 1], blame: 1, fine: [0] },
   ],
   [
-    'a write that was refused before is none: nobody else is needed',
+    'a read returns the value of an earlier failed write, and the witness is the read alone',
     drawn('register', 0)`
     [-x     write 1
         [-] read → 1`,
     { operations: [1], blame: 1, fine: [0] },
   ],
   [
-    'a number is not its text, nor a list',
+    'a read returns the array [1] when the string "[1]" was written',
     drawn('register', 1)`
     []     write "1"
       []   write "[1]"
@@ -110,7 +110,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [2], blame: 2, fine: ['[1]'] },
   ],
   [
-    'a value that was written twice was seen of the write that could still be seen',
+    'a value is written twice, and its read is attributed to the write not yet overwritten',
     drawn('register', 0)`
     [-----------] write 1
      []           write 1
@@ -125,14 +125,14 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     },
   ],
   [
-    'a lock that two hold',
+    'two clients hold a lock at once',
     drawn('mutex', null)`
     []   acquire
       [] acquire`,
     { operations: [0, 1], blame: 1, edges: ['1 before 0: overwrite', '0 before 1: real-time'] },
   ],
   [
-    'an update of what was replaced: whoever is kept only for what he made needs no source',
+    'an update reads an overwritten value, and the witness needs only one of the overwrites',
     drawn('update-register', 0)`
     []     write 2
       []   update 1 → [2, 1]
@@ -145,21 +145,21 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     },
   ],
   [
-    'a transaction that saw half of another, which may never have ended',
+    'a transaction sees only one of the two writes of a transaction of unknown outcome',
     drawn('multi-register', { x: 0, y: 0 })`
     [-----? txn [["read", "x", null], ["w", "x", 1], ["write", "y", 1]]
       [-]   txn [["r", "x", 1], ["read", "y", 0]]`,
     { operations: [0, 1], blame: 1, edges: ['1 before 0: overwrite', '0 before 1: reads-from'] },
   ],
   [
-    'a read of null in a transaction was not told: it needs no source',
+    'a transaction reads a value never written, and its other read (null) needs no writer',
     drawn('multi-register', { x: 1 })`
     [?   txn [["w", "y", null]]
       [] txn [["read", "x", 3], ["read", "y", null]]`,
     { operations: [1], blame: 1 },
   ],
   [
-    'a text that lacks what had been appended',
+    'a get misses a completed append',
     drawn('kv-append', '')`
     []     append "a"
       []   append "b"
@@ -172,14 +172,14 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     },
   ],
   [
-    'a text that holds more than what was appended: who was seen is not certain',
+    'a get misses an append to a non-empty initial string, and no cycle is given',
     drawn('kv-append', 'a')`
     []   append "b"
       [] get → "a"`,
     { operations: [0, 1], blame: 1, fine: ['ab'] },
   ],
   [
-    'a text that was put in place of another: what goes may not stay away',
+    'a get misses an append that follows a put, and no cycle is given',
     drawn('kv-append', '')`
     []     put ""
       []   append "a"
@@ -187,7 +187,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [0, 1, 2], blame: 2, fine: ['a'] },
   ],
   [
-    'a text that says "null" was not made of nothing',
+    'a get returns the string "null", which nobody wrote',
     drawn('kv-append', '')`
     []     get → ""
       []   append "x"
@@ -195,7 +195,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [2], blame: 2 },
   ],
   [
-    'nor was one that only begins so',
+    'a get returns a string with the prefix "null", which nobody wrote',
     drawn('kv-append', '')`
     []       append "x"
       []     append "a"
@@ -204,26 +204,26 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [1, 2, 3], blame: 2, fine: ['n'] },
   ],
   [
-    'a set shows something twice',
+    'a read of a set returns an element twice',
     drawn('set', [1])`[] read → [1, 1]`,
     { operations: [0], blame: 0, fine: [[1]] },
   ],
   [
-    'a set no longer shows what was in it at first',
+    'a read of a set misses an initial element',
     drawn('set', [1])`
     [--? read
      []  read → []`,
     { operations: [1], blame: 1, fine: [[1]] },
   ],
   [
-    'a set shows what is only taken out, and later',
+    'a read of a set returns an element that is removed but was never added',
     drawn('set', [])`
     [-]  read → [1]
      [-] remove 1`,
     { operations: [0], blame: 0, fine: [[]] },
   ],
   [
-    'a counter shows more than can have been added, though nobody knows whether it was',
+    'a counter reads higher than all adds allow, even counting one of unknown outcome',
     drawn('counter', 0)`
     [x     add 1
       [?   add 2
@@ -231,21 +231,21 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [1, 2], blame: 2, fine: [0] },
   ],
   [
-    'a queue gives the second before the first',
+    'a queue returns its second element before its first',
     drawn('queue', [1, 2])`
     []   dequeue → 2
       [] dequeue → 1`,
     { operations: [0], blame: 0, fine: [1] },
   ],
   [
-    'a queue gives what is put in only later',
+    'a dequeue returns an element that is enqueued only later',
     drawn('queue', [1, 2])`
     []   dequeue → 3
       [] enqueue 3`,
     { operations: [0], blame: 0, fine: [1] },
   ],
   [
-    'a queue gives the second before the first, and who only comes later proves nothing',
+    'a dequeue skips the first element, and the witness omits a dequeue that starts later',
     drawn('queue', [1, 2])`
     [-]    enqueue 2
      [--]  dequeue → 2
@@ -253,7 +253,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [0, 1], blame: 1, fine: [1] },
   ],
   [
-    'a queue gives the third, and only one other may have taken something',
+    'a dequeue returns the third element while only one other dequeue is in progress',
     drawn('queue', [1, 2])`
     [---]  dequeue → [1]
      [-]   enqueue [1]
@@ -261,12 +261,12 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [0, 1, 2], blame: 0, fine: [1, 2] },
   ],
   [
-    'a queue is found empty at once, with something in it from the beginning',
+    'the first dequeue reports an empty queue although it has an initial element',
     drawn('queue', [1])`[] dequeue → null`,
     { operations: [0], blame: 0, fine: [1] },
   ],
   [
-    'a queue is found empty while first one thing was in it, then another',
+    'a dequeue reports an empty queue although a concurrent dequeue takes only one of two items',
     drawn('queue', [])`
     []               enqueue 1
       []             dequeue → 1
@@ -278,7 +278,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [3, 4], blame: 4, fine: [3] },
   ],
   [
-    'a queue is found empty with something in it that was put in while another still was',
+    'a dequeue reports an empty queue after one of two concurrent enqueues has completed',
     drawn('queue', [])`
     [-------]       enqueue 1
      []             enqueue 2
@@ -288,7 +288,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
     { operations: [1, 2], blame: 2, fine: [1, 2] },
   ],
   [
-    'a queue gives one thing twice',
+    'an element is enqueued once but dequeued twice',
     drawn('queue', [])`
     [-]     enqueue [1]
      [--]   dequeue → [1]
@@ -298,7 +298,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
 ];
 
 test.each(NOT_LINEARIZABLE)(
-  'the checker finds the expected witness (a minimal set of operations that shows the violation): %s',
+  'the checker finds the expected witness (the operations that show non-linearizability): %s',
   (_, history, expected) => {
     const { witness } = judgeLinearizable(history);
     const { operations, blame, fine, edges } = witness!;

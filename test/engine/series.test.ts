@@ -90,7 +90,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('a clone’s per-second metrics are independent of the original’s', () => {
+test('a cloned simulation’s per-second metrics are independent of the original’s', () => {
   const run = { mode: 'ap', interventions: [cut(2500, ISLAND)] } satisfies Partial<Run>;
   const simulation = played(run, 3400);
   const before = structuredClone(simulation.measures().seconds);

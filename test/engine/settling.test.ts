@@ -61,12 +61,12 @@ describe('cases in which the check for eventual consistency gives no verdict', (
   );
 
   test.each<[string, Intervention]>([
-    ['a cable is cut again', { kind: 'cut', at: HEAL + 1, fibres: ISLAND }],
-    ['a copy is paused', { kind: 'pause', at: HEAL + 1, host: 'worli' }],
-    ['a copy is down', { kind: 'crash', at: HEAL + 1, host: 'worli' }],
-    ['messages are held', { kind: 'hold', at: HEAL + 1, pairs: [['worli', 'bkc']] }],
+    ['the network is partitioned again', { kind: 'cut', at: HEAL + 1, fibres: ISLAND }],
+    ['a replica is paused', { kind: 'pause', at: HEAL + 1, host: 'worli' }],
+    ['a replica is down', { kind: 'crash', at: HEAL + 1, host: 'worli' }],
+    ['messages are held back', { kind: 'hold', at: HEAL + 1, pairs: [['worli', 'bkc']] }],
     [
-      'a cable loses everything',
+      'a link drops every message',
       { kind: 'set', at: HEAL + 1, path: 'fibres.harbour.loss', value: 1 },
     ],
   ])('gives no verdict if, at the end of the run, %s', (_, fault) => {
@@ -91,8 +91,8 @@ describe('cases in which the check for eventual consistency gives no verdict', (
   });
 });
 
-describe('eventual consistency is violated', () => {
-  test('when replicas have no way to exchange missed writes', () => {
+describe('violations of eventual consistency', () => {
+  test('a violation is reported after a partition heals if replicas have no way to exchange missed writes', () => {
     expect(eventually({ at: HEAL + ms(300), dynamo: NO_REPAIR })).toBe(NOT_YET);
     expect(eventually({ at: HEAL + ms(3000), dynamo: NO_REPAIR })).toBe('violated');
   });
@@ -114,7 +114,7 @@ describe('eventual consistency is violated', () => {
   });
 });
 
-test('a correct system never violates eventual consistency, whenever its run ends @prove', () => {
+test('a correct system is never reported as violating eventual consistency, no matter when the run ends @prove', () => {
   const duration = fc.integer({ min: ms(100), max: ms(30_000) });
   const intervals = fc.record({
     hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),

@@ -125,9 +125,9 @@ test('seats are never oversold under random partitions, crashes and mode switche
 
 const { move, join, ...rest } = KINDS.shares;
 test.each<[string, Kind]>([
-  ['copies that note nothing when the rule changes', { ...rest, join: join! }],
+  ['replicas take no snapshot at a mode switch', { ...rest, join: join! }],
   [
-    'copies that take all others for heard',
+    'at a mode switch, each replica assumes that it already has every peer’s snapshot',
     {
       ...KINDS.shares,
       move: (content, moving) =>
@@ -138,7 +138,7 @@ test.each<[string, Kind]>([
   expect(oversold(buggy)).not.toBeNull();
 });
 
-test('after a switch to CP during a partition, the majority side can sell every seat except the isolated city’s share', () => {
+test('after a switch to CP during a partition, the majority can sell all seats except those allotted to the isolated city', () => {
   const run = started(runWith('ap', 5), KINDS.shares);
   const go = (at: number, act: UntimedAction) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;

@@ -75,7 +75,7 @@ describe('a Raft learner that receives log entries at fixed intervals', () => {
   });
 });
 
-describe('a forced takeover, which promotes a replica without an election', () => {
+describe('a forced takeover, in which a replica claims Raft leadership without an election', () => {
   test('writes that were not yet replicated are lost, and are reported as lost even while the old primary is still down', () => {
     const simulation = played(
       ASYNC,
@@ -94,7 +94,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
   test('a takeover during a partition creates two primaries, and the old one rolls back once the partition heals', () => {
     const simulation = played(ASYNC, [cut(3 * S), takeover(4 * S, 'b'), heal(8 * S)], 7 * S);
     expect(leaders(simulation)).toEqual(['a', 'b']);
-    // Of the two primaries, `stored` must report the new one (replica 1), although the old one has the longer log.
+    // The `stored` metric must use the new primary (replica 1), although the old one has the longer log.
     expect(value(simulation, 'stored', { key: 'x' })).toBe(simulation.held(1, 'x')!.data);
     simulation.runUntil(12 * S);
     expect(leaders(simulation)).toEqual(['b']);
@@ -112,7 +112,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(value(simulation, 'unanswered', { host: 'b', from: 7 * S })).toBe(0);
   });
 
-  test('is overridden by a later takeover: the later primary keeps its writes, and the earlier primary loses some', () => {
+  test('if two replicas take over in turn, the later one stays primary and only the earlier one loses writes', () => {
     const simulation = played(ASYNC, [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -138,7 +138,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
     expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
   });
 
-  test('when forced on the current leader during a leadership transfer, it serves the queued requests', () => {
+  test('a takeover by the current leader serves the requests that were queued during a leadership transfer', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     // The transfer's target, `b`, replies at 3,028 ms and is cut off before the payment's log entry reaches it.
     const timeline = [
@@ -197,7 +197,7 @@ describe('a forced takeover, which promotes a replica without an election', () =
   });
 });
 
-describe('the metrics of a failover', () => {
+describe('failover and replication metrics', () => {
   test('the metrics give the recovery point (RPO) and recovery time (RTO) after the primary crashes', () => {
     const timeline = [
       { kind: 'crash', at: 3500 * MS, host: 'a' },
@@ -255,9 +255,9 @@ describe('the metrics of a failover', () => {
 
 describe('a planned transfer of Raft leadership', () => {
   test.each([
-    ['to a learner, which takes the leader’s vote', ASYNC, {}, ['b']],
-    ['to a voter, under leases', { members: ['a', 'b'], reads: 'lease' }, {}, ['a', 'b']],
-    ['to new voters', ASYNC, { hosts: ['b', 'c'] }, ['b', 'c']],
+    ['to a learner, which becomes the only voter', ASYNC, {}, ['b']],
+    ['to a voter, with lease reads', { members: ['a', 'b'], reads: 'lease' }, {}, ['a', 'b']],
+    ['with a new set of voters', ASYNC, { hosts: ['b', 'c'] }, ['b', 'c']],
   ])(
     'a planned leadership transfer (%s) loses no write and fails no request',
     (_, raft, more, voters) => {
@@ -284,12 +284,12 @@ describe('a planned transfer of Raft leadership', () => {
   });
 });
 
-describe('Raft local reads at a learner (a non-voting replica) that is partitioned at 4 s', () => {
+describe('reads that a Raft replica serves from its local state', () => {
   const reads = { host: 'b', operation: 'read' };
   const local = (settings: object, more = {}) =>
     played({ ...ASYNC, reads: 'local', ...settings }, [cut(4100 * MS)], 12 * S, more);
 
-  test('succeed and report their staleness when there is no staleness bound', () => {
+  test('without a staleness bound, reads at a partitioned learner succeed and report their staleness', () => {
     const simulation = local({ age: true });
     expect(value(simulation, 'unanswered', reads)).toBe(0);
     expect(value(simulation, 'age', { ...reads, from: 2 * S, to: 4 * S })).toBeLessThan(1250);
@@ -301,7 +301,7 @@ describe('Raft local reads at a learner (a non-voting replica) that is partition
     ['refuse', 'too-old'],
     ['forward', 'no-leader'],
   ])(
-    'the reads fail once the staleness bound `maxAge` is exceeded (`whenStale`: %s)',
+    'reads at a partitioned learner fail once the staleness bound `maxAge` is exceeded (`whenStale`: %s)',
     (whenStale, reason) => {
       const simulation = local({ maxAge: '3 s', whenStale });
       expect(value(simulation, 'availability', { ...reads, from: 2 * S, to: 6700 * MS })).toBe(1);
@@ -312,7 +312,7 @@ describe('Raft local reads at a learner (a non-voting replica) that is partition
     },
   );
 
-  test('by contrast, a service with only one host never exceeds the staleness bound', () => {
+  test('a service with only one host never exceeds the staleness bound', () => {
     const { services, clients } = sites({ reads: 'local', maxAge: S, whenStale: 'refuse' }, []);
     const simulation = played({}, [], 12 * S, {
       services: { main: { ...services.main, hosts: ['a'] } },
@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('if a strategy assigns a client to another service, the client’s scripted moves to hosts outside that service are dropped', () => {
+test('if a settings preset assigns a client to another service, its scripted moves to hosts outside that service are dropped', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,

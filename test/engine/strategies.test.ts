@@ -22,14 +22,14 @@ function boardsOf(settings: Setting[], more?: Partial<Run>) {
   return { mode, dynamo };
 }
 
-test('if a run’s settings select several strategies, only the last one applies', () => {
+test('if a run’s settings select several strategies (named presets of settings), only the last one applies', () => {
   const dynamo = { age: true, darkAfter: 10_000_000 };
   expect(boardsOf([choose('wait')])).toEqual({ mode: 'cp' });
   expect(boardsOf([choose('wait'), choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
   expect(boardsOf([choose('say-how-old'), choose('guess')])).toEqual({ mode: 'ap' });
 });
 
-test('a run’s mode and settings override its strategy, whether they are set before or after it', () => {
+test('a run’s mode and settings override its strategy (a named preset of settings), whichever is listed first', () => {
   expect(boardsOf([choose('guess')], { mode: 'tunable' }).mode).toBe('tunable');
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
@@ -39,12 +39,12 @@ test('a run’s mode and settings override its strategy, whether they are set be
   expect(boardsOf(shipped).dynamo).toMatchObject({ age: true, darkAfter: 10_000_000 });
 });
 
-test('every strategy of the trains scenario is valid', () => {
+test('every strategy (named preset of settings) of the trains scenario is valid', () => {
   for (const name of Object.keys(trains.strategies!))
     expect(writtenScenario(runWith([choose(name)])).ok).toBe(true);
 });
 
-test('selecting an unknown or invalid strategy is rejected', () => {
+test('selecting an unknown or invalid strategy (a named preset of settings) is rejected', () => {
   expect(resolveScenario(runWith([choose('hope')]))).toMatchObject({
     ok: false,
     problem: { kind: 'unknown-reference', path: 'strategy', parameters: { id: 'hope' } },
@@ -57,12 +57,12 @@ test('selecting an unknown or invalid strategy is rejected', () => {
 
 test.each<[string, Setting[], { kind: string; path: string }]>([
   [
-    'a field that is not there',
+    'an unknown field',
     [{ path: 'services.boards.reed', value: 'ONE' }],
     { kind: 'unknown-field', path: 'strategies.odd.0.path' },
   ],
   [
-    'a thing that is not there',
+    'a field of an unknown service',
     [
       { path: 'services.boards.mode', value: 'ap' },
       { path: 'services.trains.mode', value: 'ap' },
@@ -70,17 +70,17 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
     { kind: 'unknown-reference', path: 'strategies.odd.1.path' },
   ],
   [
-    'a value that its field does not take',
+    'a field to an invalid value',
     [{ path: 'services.boards.read', value: 'MOST' }],
     { kind: 'wrong-type', path: 'strategies.odd.0.value' },
   ],
   [
-    'a name of nothing',
+    'a client’s host to an unknown name',
     [{ path: 'clients.0.host', value: 'nowhere' }],
     { kind: 'unknown-reference', path: 'strategies.odd.0.value' },
   ],
 ])(
-  'if a scenario’s strategy sets %s, validation fails and reports the field’s path',
+  'if a scenario’s strategy (a named preset of settings) sets %s, validation fails and reports the field’s path',
   (_, odd, problem) => {
     const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
     expect(parseScenario(scenario)).toMatchObject({ ok: false, problem });
@@ -88,7 +88,7 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
   },
 );
 
-test('a strategy whose settings are valid only in combination is accepted', () => {
+test('a strategy (a named preset of settings) is accepted if its settings are valid only in combination', () => {
   const elsewhere = [
     { path: 'clients.imran.service', value: 'likes' },
     { path: 'clients.imran.key', value: 'likes' },
@@ -97,7 +97,7 @@ test('a strategy whose settings are valid only in combination is accepted', () =
   expect(parseScenario(scenario).ok).toBe(true);
 });
 
-test('an invariant’s `promisedIn` list may name only strategies that exist', () => {
+test('an invariant’s `promisedIn` list may name only strategies (presets of settings) that the scenario defines', () => {
   const { strategies: _, ...without } = trains;
   expect(parseScenario(trains).ok).toBe(true);
   expect(parseScenario(without)).toMatchObject({
@@ -106,7 +106,7 @@ test('an invariant’s `promisedIn` list may name only strategies that exist', (
   });
 });
 
-test('a share link preserves the scenario’s strategies and the selected one', () => {
+test('a share link preserves the scenario’s strategies (named presets of settings) and the selected one', () => {
   const run = runWith([choose('say-how-old')]);
   const encoded = encodeLink({ run, playhead: 0 });
   if (!encoded.ok) throw new Error('no link');

@@ -28,7 +28,7 @@ test('validating 1,024 demo steps that alternate between two modes builds each d
   expect(resolutions()).toBe(3);
 });
 
-test('validation builds each distinct scenario only once, even when it drops an invalid demo', () => {
+test('validating a case study builds each distinct scenario only once, even when it drops an invalid demo', () => {
   const tries = switching.with(0, { ...switching[0]!, host: 'nowhere' } as (typeof switching)[0]);
   expect(systemOf({ ...mumbai, system: { tries } })?.record.tries).toHaveLength(15);
   expect(resolutions()).toBe(3);

@@ -49,7 +49,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
 describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   const { scenario, claims, preview = {} } = system;
 
-  test('has a valid scenario for each variant and strategy that it uses', () => {
+  test('has a valid scenario for each variant and preset of settings that it uses', () => {
     for (const setup of distinct([...claims, preview])) {
       expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
     }
@@ -73,7 +73,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   );
 });
 
-test('a case study’s claim fails if the fault that it depends on is never triggered', () => {
+test('a case study’s expected result is not met if the fault that it depends on is never triggered', () => {
   // Remove the strategy, so that no two-phase commit is ever prepared and the fault never triggers.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };

@@ -21,10 +21,10 @@ const leaders = (simulation: Simulation) =>
   HOSTS.filter((_, slot) => simulation.facts(slot)?.role === 'leader');
 
 describe.each([
-  ['exact clocks', {}],
-  ['a clock a minute ahead at b', { b: 60 * S }],
-  ['a clock a minute ahead at c', { c: 60 * S }],
-  ['clocks a minute behind', { b: -60 * S, c: -60 * S }],
+  ['no clock skew', {}],
+  ['host b’s clock a minute ahead', { b: 60 * S }],
+  ['host c’s clock a minute ahead', { c: 60 * S }],
+  ['two hosts’ clocks a minute behind', { b: -60 * S, c: -60 * S }],
 ])(
   'Raft takeovers (a replica is made leader by force), with %s',
   (_, offsets: Record<string, number>) => {

@@ -10,7 +10,7 @@ import { SECOND } from './runs.ts';
 const { scenario } = DELIVERY;
 const track = DELIVERY.track!;
 
-describe('metrics of how a value changes across one client’s reads', () => {
+describe('metrics of the values that clients read over time', () => {
   const run = createSimulation(runOf(DELIVERY, { variant: 'partition' }, 1), { chronicle: false });
   run.runUntil(115 * SECOND);
   const client = track.watcher;
@@ -24,7 +24,7 @@ describe('metrics of how a value changes across one client’s reads', () => {
     ['largestRise', 1],
     ['largestDrop', -1],
   ] as const)(
-    'the metric %s compares consecutive reads, and identifies the read at which the largest change was seen',
+    'the metric %s finds the largest change in its direction between consecutive reads, and the read that saw it',
     (measure, sign) => {
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);

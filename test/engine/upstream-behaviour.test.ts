@@ -43,7 +43,7 @@ test.each([
   expect(consistency.linearizable).toBe('ok');
 });
 
-describe('with etcd’s defaults, a request sent to a replica that cannot reach a leader', () => {
+describe('with etcd’s defaults, a request sent to a replica that is cut off from its peers', () => {
   test.each(['west', 'north'])(
     'waits 7 s at host %s before giving up, whether or not it had been forwarded to the old leader',
     (host) => {
@@ -122,7 +122,7 @@ describe('leadership metrics', () => {
     },
   );
 
-  test('count the time without a leader until the run ends or switches to AP', () => {
+  test('the time without a leader is counted until the run ends or switches to AP', () => {
     const apart = [isolation('block', 4000, 'north'), isolation('block', 4000, 'east')];
     expect(metricsOf(apart)).toMatchObject({
       'raft.leaderChanges': 0,

@@ -97,7 +97,7 @@ test('the happens-before relation stays transitive whatever order its edges are 
   expect(view.broken).toBe(true);
 });
 
-test.each(CASES)('detects a violation of %s in: %s', (model, lines) => {
+test.each(CASES)('detects a violation of %s consistency in the history: %s', (model, lines) => {
   const transactions = transactionsIn(lines);
   expect(oracleHolds(model, transactions)).toBe(false);
   expect(new WeakModels(transactions).judge(model).verdict).toBe('violated');

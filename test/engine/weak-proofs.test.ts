@@ -29,7 +29,7 @@ const CASES: readonly (readonly [
   support: readonly string[],
 ])[] = [
   [
-    'two payments, each made from the other',
+    'two updates each read the other’s result',
     asciiHistory('update-register', 0, '[---] update 2 → [3, 2]\n [---] update 3 → [2, 3]'),
     'causal',
     1,
@@ -37,7 +37,7 @@ const CASES: readonly (readonly [
     [],
   ],
   [
-    'two payments from one version',
+    'two concurrent updates read the same version',
     drawn('update-register', 0)`
       []       write 1
         [---]  update 2 → [1, 2]
@@ -48,7 +48,7 @@ const CASES: readonly (readonly [
     ['0 before 2: reads-from', '0 before 1: reads-from'],
   ],
   [
-    'the same, one of them by whoever had made that version',
+    'two updates read the same version, one of them in the session that wrote it',
     litmus('A w x 1\nA u x 1 2\nB u x 1 3'),
     'sequential',
     2,
@@ -56,7 +56,7 @@ const CASES: readonly (readonly [
     ['0 before 2: reads-from', '0 before 1: reads-from'],
   ],
   [
-    'the old value after a payment was confirmed',
+    'a read returns the initial value after an update was acknowledged',
     litmus('A u x 0 1\nB r x 0'),
     'linearizable',
     1,
@@ -64,7 +64,7 @@ const CASES: readonly (readonly [
     ['0 before 1: real-time'],
   ],
   [
-    'a payment that is still there after whoever must have come later',
+    'a read returns an update’s value although a write must have overwritten it',
     drawn('update-register', 0)`
       [--]   update 1 → [0, 1]
        []    write 2
@@ -75,7 +75,7 @@ const CASES: readonly (readonly [
     ['1 before 2: real-time'],
   ],
   [
-    'one of unknown outcome, which somebody saw',
+    'an update reads the result of a stale compare-and-set of unknown outcome',
     drawn('update-register', 0)`
       []      write 1
         [?    cas [0, 2]
@@ -86,7 +86,7 @@ const CASES: readonly (readonly [
     ['1 before 2: reads-from', '0 before 1: real-time'],
   ],
   [
-    'a payment from one that saw nothing of a write between them',
+    'a chain of updates leaves no place in the order for a completed write',
     drawn('update-register', 0)`
       [----]   update 1 → [3, 1]
        [--]    write 2
@@ -98,7 +98,7 @@ const CASES: readonly (readonly [
     ['1 before 0: overwrite, yet 3 read 0', '1 before 3: real-time'],
   ],
   [
-    'two who write and then do not see the other',
+    'two clients each write a key and then miss the other’s write',
     litmus('A w x 1\nB w y 1\nA r y 0\nB r x 0'),
     'sequential',
     3,
@@ -111,7 +111,7 @@ const CASES: readonly (readonly [
     [],
   ],
   [
-    'two who see two writes in opposite orders',
+    'two readers see two independent writes in opposite orders',
     litmus('A w x 1\nB w y 1\nC r x 1\nC r y 0\nD r y 1\nD r x 0'),
     'sequential',
     5,

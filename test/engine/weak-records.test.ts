@@ -44,12 +44,12 @@ test('a lost acknowledged write violates strong eventual consistency, but not ev
   expect(lost.eventual.verdict).toBe('ok');
 });
 
-test('operations count as pending if they are still open or their outcome is unknown', () => {
+test('the consistency report counts an operation as pending if it is unfinished or its outcome is unknown', () => {
   const open = [write, { ...read, outcome: 'unknown' }, { ...update, outcome: null }] as const;
   expect(modelReportOf(open).counts).toMatchObject({ operations: 3, reads: 0, pending: 2 });
 });
 
-test('a transaction history is checked only against the models that apply to transactions', () => {
+test('a transaction history is checked only against the consistency models that apply to transactions', () => {
   const [first, second, third] = transactionsOf([
     [[['w', 'x', 1]]],
     [[['r', 'x', 1]]],

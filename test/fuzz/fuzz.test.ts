@@ -1,4 +1,4 @@
-/** Fuzzes the parsers of links, files and histories, which must finish within bounded work and memory. */
+/** Fuzzes the parsers of share links, files and histories, which must finish within bounded work and memory. */
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -55,11 +55,11 @@ async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly Shar
   return Promise.all(shares);
 }
 
-/** Limit on function calls plus blocks entered for one input. A valid scenario takes on the order of 10,000. */
+/** Work limit per input, counted as function calls plus code blocks entered. A valid scenario takes about 10,000. */
 const WORK_MAX = 500_000;
-/** A higher work limit for case study files, whose scenario is resolved for each variant and strategy. */
+/** A higher work limit for case study files, since each variant and settings preset builds its own scenario. */
 const SYSTEM_WORK_MAX = 10_000_000;
-/** Limit on heap growth in bytes over all inputs. */
+/** Limit on the total heap growth, in bytes, while parsing the fuzzed inputs. */
 const GROWN_MAX = 20_000_000;
 
 test.each([
@@ -68,7 +68,7 @@ test.each([
   ['systems', PROVE ? 10_000 : 100],
   ['histories', PROVE ? 50_000 : 500],
 ] as const)(
-  'the readers handle corrupted %s (%i inputs) without a crash and with bounded work and memory',
+  'the parser of %s handles %i fuzzed inputs without a crash and with bounded work and memory',
   async (reader, inputs) => {
     const shares = await fuzzed(reader, inputs);
     expect(shares.flatMap(({ crashes }) => crashes)).toEqual([]);

@@ -24,7 +24,7 @@ import { corruptData, corruptText } from './corrupt.ts';
 
 export interface Reader {
   readonly damaged: (dice: Dice) => string;
-  /** Parses the input and returns a short label for the result. Throws on an undeclared kind of result. */
+  /** Parses the input and returns a short label for the result. Throws if the result is unexpected. */
   readonly answer: (text: string, dice: Dice) => string;
 }
 
@@ -33,7 +33,7 @@ const RELEASED = Object.values(
   import.meta.glob<string>('../links/*.link', { query: '?raw', import: 'default', eager: true }),
 ).map((text) => text.trim());
 
-/** Percentage of accepted runs that are also simulated briefly, to check that they are playable. */
+/** Percentage of successfully decoded runs that are also simulated briefly, to check that they play. */
 const PLAYED_PERCENT = 2;
 const MOMENT = 50_000;
 const KINDS: Readonly<Record<LinkProblem['kind'], true>> = {
@@ -87,18 +87,18 @@ const TUPLES = LINKS.map((link) => {
   return inflated.text;
 });
 const DICTIONARY = strToU8(DICTIONARY_1);
-/** The most characters that fit in a link without compression. */
+/** The most characters that fit in a share link without compression. */
 const STORED_MAX = 11_000;
 
 const links: Reader = {
   damaged: (dice) => {
     if (dice.chance(30)) return corruptText(dice.oneOf(LINKS), dice);
-    // Corrupt the data before encoding it, so that the link decodes and the corruption reaches validation.
+    // Corrupt the data before encoding it, so that the share link decodes and the corruption reaches validation.
     const tuple = dice.oneOf(TUPLES);
     const text = dice.chance(20)
       ? corruptText(tuple, dice)
       : JSON.stringify(corruptData(JSON.parse(tuple), dice));
-    // Compressing is slower than parsing, so usually store the data uncompressed if it fits.
+    // To save time, usually skip compression if the text fits in a share link without it.
     const level = text.length < STORED_MAX && dice.chance(80) ? 0 : 1;
     return `1.${toBase64Url(deflateSync(strToU8(text), { level, dictionary: DICTIONARY }))}`;
   },

@@ -14,7 +14,7 @@ export interface ShardResult {
   readonly crashed: number;
   /** The most work done for one input, and that input's seed. */
   readonly work: { readonly most: number; readonly seed: number };
-  /** Heap growth in bytes between the first thousand inputs and the end. */
+  /** Heap growth in bytes, measured from after the first 1,000 inputs to the end. */
   readonly grown: number;
 }
 

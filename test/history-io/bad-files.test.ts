@@ -14,56 +14,56 @@ const json = (...events: readonly unknown[]): string => JSON.stringify({ id: 'a'
 const deep = (open: string, close: string): string => open.repeat(50_000) + close.repeat(50_000);
 
 const BAD: readonly (readonly [what: string, text: string, message: string])[] = [
-  ['nothing', '\n \n', 'Line 1: There is no operation in it.'],
-  ['a letter', 'Dear Asha,\nhow are you?', 'Line 1: This is not a history that we can read.'],
+  ['a blank file', '\n \n', 'Line 1: There is no operation in it.'],
+  ['plain prose', 'Dear Asha,\nhow are you?', 'Line 1: This is not a history that we can read.'],
   [
-    'faults alone',
+    'only nemesis events',
     '{:process :nemesis, :type :info, :f :start}',
     'Line 1: There is no operation in it.',
   ],
-  ['a vector that breaks off', `[${invoke}\n${ok}`, 'Line 1: What begins here with [ never ends.'],
+  ['an unclosed vector', `[${invoke}\n${ok}`, 'Line 1: What begins here with [ never ends.'],
   [
-    'a map that breaks off',
+    'an unclosed map',
     `${invoke}\n${ok.slice(0, -1)}`,
     'Line 2: What begins here with { never ends.',
   ],
-  ['an open text', `${invoke}\n\n{:f "read`, 'Line 3: What begins here with " never ends.'],
-  ['a closing bracket too many', `${invoke}\n${ok}}`, 'Line 2: } closes nothing here.'],
-  ['brackets crossed', `[${invoke}\n${ok})`, 'Line 2: ) cannot close the [ of line 1.'],
-  ['no value', `${invoke}\n{:process 0, :type}`, 'Line 2: type has no value.'],
-  ['a field twice', `{:process 0, :process 1}`, 'Line 1: process appears twice'],
-  ['no EDN', `{:process 0, :type :invoke, :f :read, :value null}`, 'Line 1: null is not EDN.'],
-  ['a damaged nil', invoke.replace('nil', 'nl'), 'Line 1: nl is not EDN.'],
-  ['brackets in brackets', deep('[', ']'), 'Line 1: Lists are nested more than 32 deep.'],
-  ['tags of tags', `#a ${'#a '.repeat(50_000)}`, 'Line 1: Lists are nested more than 32 deep.'],
+  ['an unclosed string', `${invoke}\n\n{:f "read`, 'Line 3: What begins here with " never ends.'],
+  ['an extra closing bracket', `${invoke}\n${ok}}`, 'Line 2: } closes nothing here.'],
+  ['mismatched brackets', `[${invoke}\n${ok})`, 'Line 2: ) cannot close the [ of line 1.'],
+  ['a key without a value', `${invoke}\n{:process 0, :type}`, 'Line 2: type has no value.'],
+  ['a duplicate field', `{:process 0, :process 1}`, 'Line 1: process appears twice'],
+  ['null in EDN', `{:process 0, :type :invoke, :f :read, :value null}`, 'Line 1: null is not EDN.'],
+  ['a misspelled nil', invoke.replace('nil', 'nl'), 'Line 1: nl is not EDN.'],
+  ['deeply nested vectors', deep('[', ']'), 'Line 1: Lists are nested more than 32 deep.'],
+  ['nested EDN tags', `#a ${'#a '.repeat(50_000)}`, 'Line 1: Lists are nested more than 32 deep.'],
   [
-    'discards of discards',
+    'deeply nested EDN discards (#_)',
     `[0 ${'#_ '.repeat(50_000)}`,
     'Line 1: Lists are nested more than 32 deep.',
   ],
-  ['JSON in JSON', `{"events":${deep('[', ']')}}`, 'Line 1: Lists are nested more than 32 deep.'],
+  ['nested JSON', `{"events":${deep('[', ']')}}`, 'Line 1: Lists are nested more than 32 deep.'],
   [
-    'two at a time',
+    'two concurrent operations by one process',
     `${invoke}\n${invoke}`,
     'Line 2: Process 0 begins an operation while its last one (line 1) is open.',
   ],
   [
-    'an answer to nothing',
+    'a completion without an invocation',
     `${invoke}\n${ok}\n${ok}`,
     'Line 3: Process 0 is told “ok” but had asked for nothing.',
   ],
   [
-    'a process that had gone',
+    'a process that continues after an :info completion',
     `${invoke}\n${ok.replace(':ok', ':info')}\n${invoke}`,
     'Line 3: Process 0 goes on after an operation whose outcome is unknown (line 2).',
   ],
   [
-    'another answer',
+    'a read that completes as a write',
     `${invoke}\n${ok.replace(':read', ':write')}`,
     'Line 2: Process 0 asked for read (line 1) and is answered about write.',
   ],
   [
-    'the answer of another key',
+    'a completion for a different key than its invocation',
     `[0 :invoke :read [1 nil]]\n[0 :ok :read [2 nil]]`,
     'Line 2: Process 0 asked for read 1 (line 1) and is answered about read 2.',
   ],
@@ -73,50 +73,50 @@ const BAD: readonly (readonly [what: string, text: string, message: string])[] =
     'Line 3: The model register has no operation erase, only read, write.',
   ],
   [
-    'an unknown type',
+    'an unknown event type',
     '[0 :invoked :read nil]',
     'Line 1: type must be invoke, ok, fail or info, not invoked.',
   ],
-  ['no process', '{:type :invoke, :f :read}', 'Line 1: The event has no process.'],
+  ['an event without a process', '{:type :invoke, :f :read}', 'Line 1: The event has no process.'],
   [
-    'a process of many',
+    'a list as a process id',
     '{:process [0], :type :invoke, :f :read}',
     'Line 1: process must be a name or a number, not [0].',
   ],
-  ['a cas of one', '[0 :invoke :cas 1]', 'Line 1: cas needs two values, [old, new] here, not 1.'],
-  ['a number for an event', `[${invoke} 7]`, 'Line 1: 7 is not an event.'],
+  ['a 1-value CAS', '[0 :invoke :cas 1]', 'Line 1: cas needs two values, [old, new] here, not 1.'],
+  ['a number in place of an event', `[${invoke} 7]`, 'Line 1: 7 is not an event.'],
   [
-    'a transfer without balances',
+    'a bank transfer without initial balances',
     '[0 :invoke :transfer {:from 1 :to 2 :amount 5}]',
     'Line 1: A bank needs its initial balances',
   ],
-  ['a damaged log', '0 :invoke :read nil\n0 :o# :read 3', 'Line 2: 0 :o# :read 3 is not an event.'],
+  ['a corrupt log', '0 :invoke :read nil\n0 :o# :read 3', 'Line 2: 0 :o# :read 3 is not an event.'],
   [
-    'half a line of JSON',
+    'a truncated line of JSON',
     json([0, 'invoke', 'read', null]).slice(0, -3),
     'Line 1: The text breaks off here.',
   ],
   [
-    'half of JSON for people',
+    'truncated pretty-printed JSON',
     JSON.stringify({ id: 'a', events: [] }, null, 2).slice(0, -2),
     'Line 1: This JSON is spread over several lines, and is incomplete.',
   ],
-  ['no JSON', '{"id": “a”}', 'Line 1: “{"id": “a”}” is not JSON.'],
-  ['another JSON', '{"name": "cap-local"}', 'Line 1: This is neither a history nor an event.'],
+  ['JSON with curly quotes', '{"id": “a”}', 'Line 1: “{"id": “a”}” is not JSON.'],
+  ['unrelated JSON', '{"name": "cap-local"}', 'Line 1: This is neither a history nor an event.'],
   [
-    'an unknown model',
+    'an unknown data model',
     '{"model":"stack","events":[]}',
     'Line 1: There is no model stack. Take one of register,',
   ],
-  ['no events', '{"id":"a","events":[]}', 'Line 1: There is no operation in it.'],
-  ['events that are none', '{"id":"a","events":5}', 'Line 1: events must be a list, not 5.'],
+  ['an empty event list', '{"id":"a","events":[]}', 'Line 1: There is no operation in it.'],
+  ['a non-list `events`', '{"id":"a","events":5}', 'Line 1: events must be a list, not 5.'],
   [
-    'sessions that are none',
+    'a malformed transaction in `sessions`',
     '{"sessions":[[["w"]]]}',
     'Line 1: sessions.0.0.0 must be ["w" or "r", key, value], not w.',
   ],
   [
-    'an event of a line',
+    'two concurrent operations by one process, in a one-line JSON history',
     json([0, 'invoke', 'read', null], [0, 'invoke', 'read', null]),
     'Line 1, event 1: Process 0 begins an operation while its last one (event 0) is open.',
   ],
@@ -127,7 +127,7 @@ const problemOf = (record: ReadRecord | undefined) => {
   return record.problem;
 };
 
-describe('an invalid history file is rejected with its line and reason', () => {
+describe('an invalid history file is rejected with a line number and a reason', () => {
   test.each(BAD)('%s', (_, text, message) => {
     for (const piece of [text.length, Math.ceil(text.length / 50)]) {
       const records = read(text, {}, piece);
@@ -155,7 +155,7 @@ describe('an unreadable line in a history file', () => {
   });
 
   test.each([0, 1, 2])(
-    'when line index %i is unreadable, the whole history that contains it is invalid',
+    'invalidates the whole history if each line is one event (bad line at index %i)',
     (damaged) => {
       const lines = [
         '{"process":0,"type":"invoke","f":"write","value":1}',
@@ -169,7 +169,7 @@ describe('an unreadable line in a history file', () => {
   );
 });
 
-describe('the streaming reader rejects oversized input', () => {
+describe('the streaming history reader, given oversized input', () => {
   const MB = 1_000_000;
 
   /** Streams `first`, then repeats `piece` up to `length` characters. */
@@ -182,17 +182,17 @@ describe('the streaming reader rejects oversized input', () => {
   }
 
   test.each([
-    ['a history on one line', '{"events":[', '[0,"invoke","read",null],', 100 * MB, 'too-long'],
-    ['a text that is never closed', '[{:f "', 'read ', 100 * MB, 'too-long'],
-    ['a remark without a line break', ';', 'read ', 100 * MB, 'too-long'],
-    ['events without end', '', '{:process :a, :type :fail, :f :read}', MB, 'completes-nothing'],
-  ] as const)('the reader reports a single problem for %s', (_, first, piece, length, kind) => {
+    ['a 100 MB JSON line', '{"events":[', '[0,"invoke","read",null],', 100 * MB, 'too-long'],
+    ['an unclosed 100 MB string', '[{:f "', 'read ', 100 * MB, 'too-long'],
+    ['a 100 MB comment line', ';', 'read ', 100 * MB, 'too-long'],
+    ['1 MB of bad events', '', '{:process :a, :type :fail, :f :read}', MB, 'completes-nothing'],
+  ] as const)('reports a single problem for %s', (_, first, piece, length, kind) => {
     const records = readLong(first, piece, length);
     expect(records).toHaveLength(1);
     expect(problemOf(records[0])).toMatchObject({ kind, line: 1 });
   });
 
-  test('the reader rejects a history that has more events than the limit allows @prove', () => {
+  test('rejects a history that has more events than the limit allows @prove', () => {
     const event = '[0 :invoke :read nil]\n[0 :ok :read 1]\n';
     const records = readLong('', event, (RECORD_LIMITS.events / 2 + 1) * event.length);
     expect(problemOf(records[0])).toMatchObject({

@@ -34,7 +34,7 @@ describe.each(['cp', 'ap'] as const)('exporting a Chrome trace of a run in %s mo
     expect(breachesOf(trace.text(simulation))).toEqual([]);
   });
 
-  test('has one span per message and one per fault, with the fault’s duration', () => {
+  test('the trace has one span per message and one per fault, with the fault’s duration', () => {
     const begun = events.filter(({ ph }) => ph === 'b');
     expect(begun).toHaveLength(simulation.messages.sent);
     const fates = begun.map(({ args }) => (args as { fate: string }).fate);
@@ -52,7 +52,7 @@ describe.each(['cp', 'ap'] as const)('exporting a Chrome trace of a run in %s mo
     ]);
   });
 
-  test('has a flow arrow for every delivered message except heartbeats', () => {
+  test('the trace has a flow arrow for every delivered message except heartbeats', () => {
     const arrived = [...trace.log.passages].filter(
       ({ flight }) => flight.fate === 'delivered' && flight.messageClass !== 'beat',
     );
@@ -68,7 +68,7 @@ describe.each(['cp', 'ap'] as const)('exporting a Chrome trace of a run in %s mo
     );
   });
 
-  test('labels clients and hosts with the given display names and their ids', () => {
+  test('the trace labels clients and hosts with the given display names and their ids', () => {
     const named = new ChromeTrace({ asha: 'Asha', 'nariman-point': 'Nariman Point' });
     const again = simulationOf(
       { mode, interventions: FAULTS },
@@ -91,7 +91,7 @@ describe.each(['cp', 'ap'] as const)('exporting a Chrome trace of a run in %s mo
   });
 });
 
-describe('the trace format validator', () => {
+describe('the validator of Chrome’s Trace Event Format', () => {
   const slice = { name: 'a', ph: 'X', pid: 1, tid: 1, ts: 10, dur: 10 };
   const begin = { name: 'm', ph: 'b', pid: 1, tid: 1, ts: 10, cat: 'message', id: 1 };
   const end = { ...begin, ph: 'e', ts: 20 };
@@ -101,22 +101,22 @@ describe('the trace format validator', () => {
     breachesOf(JSON.stringify({ displayTimeUnit: 'ms', traceEvents: events }));
 
   test.each([
-    ['slices that overlap in part', [slice, { ...slice, ts: 15 }]],
-    ['a message without an end', [begin]],
-    ['an end without a beginning', [end]],
-    ['a message that ends before it began', [begin, { ...end, ts: 5 }]],
-    ['two messages of one name', [begin, begin, end]],
-    ['a time that is no whole number of micros', [{ ...slice, ts: 1.5 }]],
-    ['a slice without a length', [{ ...slice, dur: undefined }]],
-    ['an instant without a scope', [{ ...slice, ph: 'i' }]],
-    ['an unknown phase', [{ ...slice, ph: 'q' }]],
-    ['an arrow without a tip', [slice, arrow]],
-    ['an arrow with two tips', [slice, arrow, tip, tip]],
-    ['an arrow back in time', [slice, { ...arrow, ts: 16 }, tip]],
-    ['an arrow that begins in no slice', [slice, { ...arrow, tid: 2 }, tip]],
-    ['an arrow that ends after its slice', [slice, arrow, { ...tip, ts: 20 }]],
-    ['an arrow that ends in the next slice', [slice, arrow, { ...tip, bp: undefined }]],
-    ['no thread', [{ ...slice, tid: undefined }]],
+    ['duration events that partly overlap', [slice, { ...slice, ts: 15 }]],
+    ['an async span without an end event', [begin]],
+    ['an async span without a begin event', [end]],
+    ['an async span that ends before it begins', [begin, { ...end, ts: 5 }]],
+    ['two open async spans with the same id', [begin, begin, end]],
+    ['a timestamp with fractional microseconds', [{ ...slice, ts: 1.5 }]],
+    ['a duration event without `dur`', [{ ...slice, dur: undefined }]],
+    ['an instant event without a scope', [{ ...slice, ph: 'i' }]],
+    ['an unknown event phase', [{ ...slice, ph: 'q' }]],
+    ['a flow arrow without an end event', [slice, arrow]],
+    ['a flow arrow with two end events', [slice, arrow, tip, tip]],
+    ['a flow arrow that ends before it starts', [slice, { ...arrow, ts: 16 }, tip]],
+    ['a flow arrow that starts outside a duration event', [slice, { ...arrow, tid: 2 }, tip]],
+    ['a flow arrow that ends after its duration event', [slice, arrow, { ...tip, ts: 20 }]],
+    ['a flow arrow whose end lacks `bp: "e"`', [slice, arrow, { ...tip, bp: undefined }]],
+    ['an event without a thread id', [{ ...slice, tid: undefined }]],
   ])('rejects %s', (_, events) => {
     expect(actual(...events)).not.toEqual([]);
   });

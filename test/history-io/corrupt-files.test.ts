@@ -86,7 +86,7 @@ function expectAnswer(record: ReadRecord): void {
   }
 }
 
-test('reading a corrupt file gives the same well-formed result for any chunk size @prove', () => {
+test('reading a corrupt history file gives the same well-formed result for any chunk size @prove', () => {
   let refused = 0;
   forAll(FILES, damaged, fc.integer({ min: 1, max: 200 }), (text, piece) => {
     const records = read(text, {}, piece);
@@ -99,7 +99,7 @@ test('reading a corrupt file gives the same well-formed result for any chunk siz
 });
 
 test.each(['jsonl', 'edn'] as const)(
-  'a truncated %s file is rejected instead of being partly checked',
+  'a truncated %s history file is rejected instead of being partly checked',
   (format) => {
     const fraction = fc.double({ min: 0, max: 1, noNaN: true });
     forAll(FILES / 5, historyArbitrary, fraction, (history, share) => {

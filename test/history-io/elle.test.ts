@@ -13,7 +13,7 @@ const completed = (...transactions: string[]): string =>
     })
     .join('');
 
-describe('the abbreviated transaction syntax that Jepsen’s Elle checker allows', () => {
+describe('importing the abbreviated transaction syntax of Jepsen’s Elle checker', () => {
   test('accepts a missing :f, a read without a value, and nil for an empty transaction', () => {
     const text = [
       '{:process 0, :type :invoke, :value [[:append :x 4]]}',
@@ -42,18 +42,18 @@ describe('the abbreviated transaction syntax that Jepsen’s Elle checker allows
     },
   );
 
-  test('a history that has invocations is rejected if its first completion has no matching invocation', () => {
+  test('a history that starts with a completion is rejected if it contains invocations later', () => {
     const text = edn('0 ok txn [[:w 1 1]]', '0 invoke txn [[:w 1 2]]');
     expect(read(text)).toMatchObject([{ problem: { kind: 'completes-nothing', line: 1 } }]);
   });
 });
 
 test.each([
-  ['another value', '[:r 1 nil] [:w 2 6]'],
-  ['another key', '[:r 3 nil] [:w 2 5]'],
-  ['another order', '[:w 2 5] [:r 1 nil]'],
-  ['fewer steps', '[:r 1 nil]'],
-  ['a write for a read', '[:w 1 4] [:w 2 5]'],
+  ['a different written value', '[:r 1 nil] [:w 2 6]'],
+  ['a different key', '[:r 3 nil] [:w 2 5]'],
+  ['micro-operations in a different order', '[:w 2 5] [:r 1 nil]'],
+  ['fewer micro-operations', '[:r 1 nil]'],
+  ['a write in place of a read', '[:w 1 4] [:w 2 5]'],
 ])(
   'a transaction is rejected, with its line number, if its completion differs from its invocation (%s)',
   (_, steps) => {

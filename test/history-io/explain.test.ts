@@ -29,7 +29,7 @@ const PROOF: Witness = {
 };
 
 describe('the explanation of a violation', () => {
-  it('gives both conflicting orderings, starting with the blamed operation', () => {
+  it('says why the violating operation must come both before and after another operation', () => {
     expect(explanationSentences(words, explainHistory(PROOF, STALE))).toEqual([
       'A is read → 0 by process 1, events 2 to 3.',
       'B is write 1 by process 0, events 0 to 1.',
@@ -39,7 +39,7 @@ describe('the explanation of a violation', () => {
   });
 
   it.each(all)(
-    'in language %s, the explanation has the expected sentences and uses that language’s script',
+    'has the expected sentences and writing system in the language %s',
     (language, own) => {
       const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
       expect(first).toContain('read → 0');
@@ -102,7 +102,7 @@ describe('the explanation of a violation without a cycle', () => {
     ).toContain('A saw what B would have written, but B was refused.');
   });
 
-  it('if a read returns a value that nobody wrote, the explanation says so and suggests a valid value', () => {
+  it('suggests a valid value for a read that returned a value that nobody wrote', () => {
     expect(explanationOf(...didRead(1, 7))).toContain(
       'Nothing that was done before A ended explains its answer. A could rightly have answered 0.',
     );
@@ -128,16 +128,16 @@ describe('the causal consistency check', () => {
     `[${process},"invoke","read",null],[${process},"ok","read",${value}]`;
 
   it.each([
-    ['what is old may be read', 'ok', null, [reads(1, 0), write(0, 1), reads(1, 0)]],
-    ['nobody goes back', 'violated', 7, [reads(1, 0), write(0, 1), reads(1, 1), reads(1, 0)]],
+    ['a stale read is allowed', 'ok', null, [reads(1, 0), write(0, 1), reads(1, 0)]],
+    ['non-monotonic reads', 'violated', 7, [reads(1, 0), write(0, 1), reads(1, 1), reads(1, 0)]],
     [
-      'whoever saw an answer saw what it answered',
+      'a client reads a write, then the older write that it depends on',
       'violated',
       11,
       [reads(2, 0), write(0, 1), reads(1, 1), write(1, 2), reads(2, 2), reads(2, 1)],
     ],
     [
-      'a value that comes back says nothing',
+      'the initial value is written again, so a read of it is ambiguous',
       'unknown',
       null,
       [reads(1, 0), write(0, 1), write(0, 0), reads(1, 0)],
@@ -151,7 +151,7 @@ describe('the causal consistency check', () => {
   });
 });
 
-describe('the translated messages that explain a history’s violation', () => {
+describe('the text that explains a history’s violation', () => {
   const leaves = (node: unknown, path = ''): string[] =>
     typeof node === 'object' && node !== null
       ? Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`))

@@ -26,7 +26,7 @@ const CASES = BUILT_IN.flatMap((scenario) =>
       const settings = strategy === null ? [] : [{ path: STRATEGY, value: strategy }];
       const run: Run = { ...PLAIN, scenario: scenario.name, mode, settings };
       const resolved = resolveScenario(run);
-      const name = [scenario.name, mode, strategy ?? 'as written'].join(', ');
+      const name = [scenario.name, mode, strategy ?? 'default settings'].join(', ');
       return resolved.ok ? [[name, run, resolved.value] as const] : [];
     }),
   ),
@@ -63,7 +63,7 @@ const inAllForms = (verdict: string, unchecked: number) =>
 const live = new Set<string>();
 
 test.each(CASES)(
-  'in the case “%s”, checking the exported history gives the same result as the check during the run @prove',
+  'the exported history of the run “%s” gets the same verdict as the check during that run @prove',
   (_, run, { fibres }) => {
     const faults = fc.record({
       seed: fc.nat(1_000_000),

@@ -126,7 +126,7 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictAndWarnings(table)).toEqual(['ok', 'initial-of-other-key']);
   });
 
-  test('if the data model treats nil as no answer, a read of nil is ignored with a warning', () => {
+  test('a read of nil is ignored with a warning if the data model treats nil as an unknown result', () => {
     const [nil, two] = [reads('tea', 'nil'), reads('tea', '2')];
     expect(verdictAndWarnings([...two, ...nil])).toEqual(['ok', 'nil-reads']);
     expect(verdictAndWarnings([...nil, ...two], { model: 'cas-jepsen' })).toEqual([
@@ -167,7 +167,7 @@ describe('a bank history with many transfers pending at its first read', () => {
       ),
     );
 
-  test('is checked only from that first read onwards, with a warning', () => {
+  test('is checked only from that read onwards, with a warning', () => {
     expect(bank('{:a 37, :b 63}')).toMatchObject({
       judgement: { verdict: 'ok' },
       warnings: [{ kind: 'unknown-balances' }],
@@ -177,7 +177,7 @@ describe('a bank history with many transfers pending at its first read', () => {
   test.each([
     ['{:a 37, :b 60}', ['total']],
     ['{:a 96, :b 4}', []],
-  ])('is reported as a violation if a later read returns the balances %s', (last, kinds) => {
+  ])('is a violation if a later read returns the impossible balances %s', (last, kinds) => {
     const { judgement, breaches } = bank(last);
     expect([judgement.verdict, breaches.map(({ kind }) => kind)]).toEqual(['violated', kinds]);
   });

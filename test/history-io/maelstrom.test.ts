@@ -16,7 +16,7 @@ const reads = (process: number, value: string | number): string[] => done(proces
 const final = (process: number, value: string | number): string[] =>
   reads(process, `${value}, :final? true`);
 
-test('a Maelstrom history without reads is recognised as multi-key from a compare-and-set or a transaction', () => {
+test('a Maelstrom history without plain reads is recognized as multi-key from a compare-and-set or a transaction', () => {
   const keyed = (key: number) =>
     edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
   expect(judged(keyed(8)).judgement.verdict).toBe('ok');
@@ -33,7 +33,7 @@ test.each([
   ],
   ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
 ])(
-  'if Jepsen’s model ignores an anomaly, the verdict stays `ok` but the checker raises the warning %s',
+  'an anomaly that Jepsen’s model ignores leaves the verdict `ok` but raises the warning %s',
   (kind, events) => {
     const text = edn(
       ...done(0, 'write', '[8 1]'),
@@ -52,76 +52,76 @@ type Case = readonly [
 ];
 
 const SETS: readonly Case[] = [
-  ['stale, then whole', [add(1), reads(1, 'nil'), reads(1, '[1]')], ['ok']],
-  ['an unanswered addition that nobody saw', [add(1), add(2, 'info'), reads(1, '[1]')], ['ok']],
+  ['a stale read, then a complete read', [add(1), reads(1, 'nil'), reads(1, '[1]')], ['ok']],
+  ['an unacknowledged add that is never read', [add(1), add(2, 'info'), reads(1, '[1]')], ['ok']],
   [
-    'a lost element',
+    'an element that is read and then lost',
     [add(1), add(2), reads(1, '[1 2]'), reads(1, '[2]')],
     ['violated', 'diverged-element'],
   ],
   [
-    'one that was only seen, and lost',
+    'an unacknowledged add that is read and then lost',
     [add(2, 'info'), reads(1, '[2]'), reads(1, '[]')],
     ['violated', 'diverged-element'],
   ],
   [
-    'one replica behind at the end',
+    'a final read that misses an element',
     [add(1), final(1, '[]'), final(2, '[1]')],
     ['violated', 'diverged-element'],
   ],
-  ['the same without marks', [add(1), reads(1, '[]'), reads(2, '[1]')], ['unknown', 'behind']],
-  ['behind, then caught up', [add(1), reads(1, '[]'), reads(2, '[1]'), reads(1, '[1]')], ['ok']],
+  ['a stale non-final read', [add(1), reads(1, '[]'), reads(2, '[1]')], ['unknown', 'behind']],
+  ['a replica catches up', [add(1), reads(1, '[]'), reads(2, '[1]'), reads(1, '[1]')], ['ok']],
   [
-    'the same elements in two orders',
+    'reads that list the same elements in different orders',
     [add(1), add(2), reads(1, '[2 1]'), reads(2, '[1 2]')],
     ['ok'],
   ],
   [
-    'an element that nobody added',
+    'a read of an element that nobody added',
     [add(1), reads(1, '[7]'), reads(1, '[1]')],
     ['violated', 'unexpected-element'],
   ],
   [
-    'one whose addition failed',
+    'a read of an element whose add failed',
     [add(1, 'fail'), reads(1, '[1]')],
     ['violated', 'unexpected-element'],
   ],
-  ['an addition after the last read', [add(1), reads(1, '[1]'), add(2)], ['ok', 'unchecked']],
-  ['cut off while a replica is behind', [add(1), reads(1, '[]'), add(2)], ['unknown']],
-  ['no read', [add(1)], ['unknown']],
+  ['an add after the last read', [add(1), reads(1, '[1]'), add(2)], ['ok', 'unchecked']],
+  ['the history ends while a replica is behind', [add(1), reads(1, '[]'), add(2)], ['unknown']],
+  ['a history without reads', [add(1)], ['unknown']],
 ];
 
 const COUNTERS: readonly Case[] = [
-  ['stale, then whole', [add(5), add(-2), reads(1, -2), final(1, 3)], ['ok']],
+  ['a stale read, then a correct final read', [add(5), add(-2), reads(1, -2), final(1, 3)], ['ok']],
   [
-    'an unanswered addition, either way',
+    'an unacknowledged add that only one final read includes',
     [add(5), add(2, 'info'), final(1, 5), final(2, 7)],
     ['ok', 'final-reads-differ'],
   ],
   [
-    'half of an unanswered one',
+    'a final read that includes half of an unacknowledged add',
     [add(5), add(2, 'info'), final(1, 6)],
     ['violated', 'no-subset-sum'],
   ],
   [
-    'one replica behind at the end',
+    'a final read that misses an acknowledged add',
     [add(5), final(1, 0), final(2, 5)],
     ['violated', 'diverged-sum'],
   ],
-  ['one behind, without marks', [add(5), add(3), reads(1, 3), reads(2, 8)], ['unknown', 'behind']],
+  ['a stale non-final read', [add(5), add(3), reads(1, 3), reads(2, 8)], ['unknown', 'behind']],
   [
-    'a sum of no subset',
+    'a read that is not the sum of any subset of the adds',
     [add(5), add(-3), reads(1, 1), final(1, 2)],
     ['violated', 'no-subset-sum'],
   ],
   [
-    'a sum that needs a later addition',
+    'a read that includes an add invoked after it',
     [add(5), reads(1, 2), add(2), final(1, 7)],
     ['violated', 'no-subset-sum'],
   ],
-  ['fractions, which are only bounded', [add(0.5), add(2), reads(1, 1), final(1, 2.5)], ['ok']],
+  ['fractions get only a range check', [add(0.5), add(2), reads(1, 1), final(1, 2.5)], ['ok']],
   [
-    'too many sums to tell apart',
+    'too many subset sums to enumerate',
     [
       ...Array.from({ length: 40 }, (_, n) => add(2 ** (n + 1))),
       reads(1, 6),
@@ -129,7 +129,7 @@ const COUNTERS: readonly Case[] = [
     ],
     ['ok'],
   ],
-  ['more than was ever added', [add(5), reads(1, 10), final(1, 5)], ['violated', 'unexpected-sum']],
+  ['a read above the total', [add(5), reads(1, 10), final(1, 5)], ['violated', 'unexpected-sum']],
 ];
 
 describe.each([
@@ -148,7 +148,7 @@ describe.each([
     }
   });
 
-  test('the report suggests checking against this model only if the history converges but is not linearizable', () => {
+  test('the report suggests this model only for a history that converges but is not linearizable', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);
@@ -160,7 +160,7 @@ describe.each([
 test.each([
   ['a set', [add(4), add(5), reads(1, '[5]'), reads(2, '[4 5]')]],
   ['a counter', [add(4), add(5), reads(1, 5), reads(2, 9)]],
-  ['a counter with an unanswered addition', [add(4), add(5, 'info'), reads(1, 9), reads(2, 4)]],
+  ['a counter with an unacknowledged add', [add(4), add(5, 'info'), reads(1, 9), reads(2, 4)]],
 ])('when the final reads of %s differ, the history is not reported as converging', (_, events) => {
   const { judgement, converges } = judged(edn(...events.flat()));
   expect([judgement.verdict, converges]).toEqual(['violated', null]);
@@ -173,7 +173,7 @@ test.each([
   ],
   ['absent-after-write', [...done(9, 'write', '[8 1]', 'info'), ...done(2, 'cas', '[8 [1 2]]')]],
 ])(
-  'warns with `%s` when a read reports a key missing that is already known to exist',
+  'warns with `%s` when a read returns “key not found” for a key that is known to exist',
   (kind, events) => {
     const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
     const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);

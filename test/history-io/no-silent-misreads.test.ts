@@ -1,6 +1,6 @@
 /**
- * Importers must not silently misread a status. The test changes the status of one completion in a random history,
- * or adds a field to it; the result must be the reference checker's verdict, a rejection or a warning.
+ * Checks that importers never silently misread a status. After one completion's status is changed or a field is added,
+ * the import must match the reference checker's verdict, be rejected or give a warning.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -87,8 +87,8 @@ const asOperations =
     );
 
 const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
-  ['JSON events', JEPSEN, (...all) => lines(withFields(...all))],
-  ['a JSON history', JEPSEN, (...all) => JSON.stringify({ id: 'a', events: withFields(...all) })],
+  ['one JSON event per line', JEPSEN, (...all) => lines(withFields(...all))],
+  ['one JSON object', JEPSEN, (...all) => JSON.stringify({ id: 'a', events: withFields(...all) })],
   [
     'EDN',
     JEPSEN,
@@ -98,11 +98,11 @@ const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
         .map((fields) => `{${fields.join(', ')}}`)
         .join('\n'),
   ],
-  ['Porcupine’s operations, in Output', PORCUPINE, asOperations('Output')],
-  ['Porcupine’s operations, in Input', PORCUPINE, asOperations('Input')],
-  ['Porcupine’s operations, beside both', PORCUPINE, asOperations('beside')],
+  ['Porcupine operations with the status in Output', PORCUPINE, asOperations('Output')],
+  ['Porcupine operations with the status in Input', PORCUPINE, asOperations('Input')],
+  ['Porcupine operations with a top-level status', PORCUPINE, asOperations('beside')],
   [
-    'Porcupine’s events',
+    'Porcupine events',
     PORCUPINE,
     (events, changed, fields) =>
       lines(
@@ -116,7 +116,7 @@ const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
 ];
 
 test.each(FORMATS)(
-  'in the format %s, a reply with an unusual status leads to the right verdict, a rejected file or a warning @prove',
+  'in a history written as %s, an unusual reply status never causes a wrong verdict without a warning @prove',
   (name, changes, write) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 120, size: 'max' });
     const found = new Set<string>();
@@ -137,8 +137,7 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // The `…Input` formats put the status in the operation's input, which the importer ignores. For them, require only
-    // a warning.
+    // A status in Porcupine's `Input` field is an unknown field to the importer, so it always gives a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

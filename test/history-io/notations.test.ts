@@ -20,17 +20,14 @@ describe('reading histories in Jepsen’s EDN format', () => {
   );
 
   test.each([
-    ['a map a line', OPERATIONS],
-    ['one vector', `[${OPERATIONS}]`],
-    ['one list, after a remark', `; exposed a bug\n(${OPERATIONS})\n; that was all`],
+    ['one map per line', OPERATIONS],
+    ['a vector of maps', `[${OPERATIONS}]`],
+    ['a list between comments', `; exposed a bug\n(${OPERATIONS})\n; that was all`],
     ['tagged maps', OPERATIONS.replaceAll('{:type', '#jepsen.history.Op{:type')],
+    ['CRLF line endings with no final newline', OPERATIONS.trimEnd().replaceAll('\n', '\r\n')],
+    ['a file with a #_ discard', `#_ {:type :ok, :f :read, :process 9} ${OPERATIONS}`],
     [
-      'without a last line break, with Windows’ others',
-      OPERATIONS.trimEnd().replaceAll('\n', '\r\n'),
-    ],
-    ['with a discarded event', `#_ {:type :ok, :f :read, :process 9} ${OPERATIONS}`],
-    [
-      'rows',
+      'events written as vectors',
       `[0 :invoke :write 3]
        [:nemesis :info :start nil]
        [1 :invoke :cas [3 4]]
@@ -94,7 +91,7 @@ describe('reading histories in Jepsen’s EDN format', () => {
 });
 
 describe('reading a history in Jepsen’s text log format', () => {
-  test('a log in Porcupine’s format is given the `cas-strict` model, in which a failed compare-and-set implies a mismatch', () => {
+  test('a log in Porcupine’s variant gets the `cas-strict` model, where a failed CAS means that the value differed', () => {
     const text = `INFO  jepsen.util - 0\t:invoke\t:read\tnil
 INFO  jepsen.util - 1\t:invoke\t:cas\t[1 0]
 INFO  jepsen.util - :nemesis\t:info\t:start\t"Cut off {:n1 #{:n2}}"

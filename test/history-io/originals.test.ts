@@ -33,7 +33,7 @@ test.runIf(isThere).each([
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
 ])(
-  'converting each history in %s back to its original file format does not change its first violating event',
+  'each recorded history in %s keeps its first violating event when imported from its original file format',
   (name, write) => {
     const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
     const verdicts = lines.map((line) => {

@@ -51,7 +51,7 @@ describe.each([
     [{ Err: 'ErrMaybe' }, 'ok', 'ok'],
     [{ Ok: false, Error: 'context deadline exceeded' }, 'ok', 'ok'],
   ])(
-    'if a put returns %j, the verdict is %s when a later read sees the old value, and %s when it sees the new one',
+    'if a put returns %j, the verdict is %s when a later read sees the old value, and %s for the new value',
     (output, old, fresh) => {
       const reading = (Value: string) =>
         verdictAndWarnings(write(put('a'), put('b', output), get({ Value })));
@@ -136,19 +136,19 @@ describe.each([
 });
 
 test.each([
-  ['no operation', operations([{ Key: 'k' }, {}]), 'Line 1: The event has no Input.Op.'],
+  ['no operation name', operations([{ Key: 'k' }, {}]), 'Line 1: The event has no Input.Op.'],
   [
-    'numbers of another meaning',
+    'opcode 0 (get) on an operation that writes a value',
     operations([{ Op: 0, Key: 'k', Value: 'a' }, {}]),
     'Line 1: Operation 0 is get in Porcupine’s example',
   ],
   [
-    'a numbered cas',
+    'opcode 2 (append) on a compare-and-set',
     operations(put('a'), [{ Op: 2, Arg1: 1, Arg2: 2 }, { Ok: true }]),
     'Line 2: Operation 2 is append',
   ],
-  ['a version error without versions', operations(put('a', { Err: 'ErrVersion' })), 'This status'],
-  ['a return alone', '{"Kind":true,"Value":{},"Id":4}', 'Id 4 must have one call'],
+  ['ErrVersion on an unversioned put', operations(put('a', { Err: 'ErrVersion' })), 'This status'],
+  ['a return without a call', '{"Kind":true,"Value":{},"Id":4}', 'Id 4 must have one call'],
   ['a return before its call', '{"Input":{"Op":"get"},"Call":5,"Return":4}', 'Return is earlier'],
 ])('rejects a Porcupine history with %s', (_, text, message) => {
   const [record] = read(text);
@@ -200,7 +200,7 @@ test('the checker agrees with a brute-force search on histories of MIT course 6.
   expect(verdicts.size).toBe(2);
 });
 
-test('a stale get after 300 versions has a witness of three operations', () => {
+test('a stale get after 300 versioned puts is explained with only three operations', () => {
   const puts = Array.from({ length: 300 }, (_, Version): Exchange => [
     { Op: 1, Key: 'k', Value: `v${Version}`, Version },
     { Err: 'OK' },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../src/history-io/check.ts';
 import { edn, judged, read } from './history-files.ts';
 
-test('each key can have a different inferred initial value', () => {
+test('each key of an imported history can have a different inferred initial value', () => {
   const text = edn(
     '0 invoke read ["rent" nil]',
     '0 ok read ["rent" 40]',
@@ -23,7 +23,7 @@ describe('a history that reads a value whose only write failed', () => {
     const { judgement, assumed } = judged(text);
     expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
   });
-  test('the history is accepted if that value is declared as the initial value', () => {
+  test('is accepted if that value is declared as the initial value', () => {
     expect(judged(text, { init: 3 })).toMatchObject({
       judgement: { verdict: 'ok' },
       assumed: null,
@@ -39,9 +39,9 @@ test.each([
     ['[:r 1 nil] [:w 1 5]', '[:r 1 nil] [:w 1 6]'],
   ],
   ['write skew', ['G2-item'], 'snapshot-isolation', ['[:r 1 nil] [:w 2 5]', '[:r 2 nil] [:w 1 6]']],
-  ['a value from nowhere', ['thin-air'], null, ['[:r 1 nil] [:r 2 9]', '[:r 2 nil]']],
-  ['two answers in one', ['internal'], 'read-committed', ['[:r 1 nil] [:r 1 6]', '[:w 1 6]']],
-])('detects %s in register transactions', (_, names, holds, [first, second]) => {
+  ['a thin-air read', ['thin-air'], null, ['[:r 1 nil] [:r 2 9]', '[:r 2 nil]']],
+  ['a non-repeatable read', ['internal'], 'read-committed', ['[:r 1 nil] [:r 1 6]', '[:w 1 6]']],
+])('the checker detects %s in register transactions', (_, names, holds, [first, second]) => {
   const text = edn(
     `0 invoke txn [${first}]`,
     `1 invoke txn [${second}]`,
@@ -110,10 +110,10 @@ test('Jepsen transactions whose `:f` is `read` or `write` are recognized as the 
 });
 
 test.each([
-  ['overlaps the first transfer', '0 invoke read nil', '1 invoke transfer'],
-  ['comes after it', '1 invoke transfer', '0 invoke read nil'],
+  ['starts before the transfer', '0 invoke read nil', '1 invoke transfer'],
+  ['starts during the transfer', '1 invoke transfer', '0 invoke read nil'],
 ])(
-  'a bank history’s initial balances are inferred from a read that is concurrent with a transfer (the read %s)',
+  'a bank history’s initial balances are inferred from a read that overlaps a transfer (the read %s)',
   (_, first, second) => {
     const transfer = '{:from :a, :to :b, :amount 10}';
     const spelled = (event: string): string =>
@@ -163,7 +163,7 @@ describe('the unordered-queue model', () => {
     ['lost', text.replace('["a"]', '[]')],
     ['duplicated', text.replace('["a"]', '["a" "b"]')],
     ['unexpected', text.replace('["a"]', '["a" "c"]')],
-  ])('the checker detects a queue element that is %s', (kind, broken) => {
+  ])('detects a queue element that is %s', (kind, broken) => {
     const { judgement, breaches } = judged(broken, { model: 'unordered-queue' });
     expect([judgement.verdict, breaches.map((each) => each.kind)]).toEqual(['violated', [kind]]);
   });
@@ -178,20 +178,20 @@ describe('JSON history input', () => {
   ].map((row) => JSON.stringify(row));
   const clean = judged(rows.join('\n'));
   test.each([
-    ['a list, an event a line', `[${rows.join(',\n')}]`],
+    ['an array with one event per line', `[${rows.join(',\n')}]`],
     [
-      'a list for people',
+      'a pretty-printed array',
       JSON.stringify(
         rows.map((row) => JSON.parse(row) as unknown),
         null,
         2,
       ),
     ],
-    ['a comma behind each', `${rows.join(',\n')},`],
-    ['line ends of old Macs', rows.join('\r')],
-    ['those of Windows', rows.join('\r\n')],
-    ['a remark first', `// the third run\n${rows.join('\n')}`],
-    ['a fence of a chat', `\`\`\`json\n${rows.join('\n')}\n\`\`\``],
+    ['a comma after each event', `${rows.join(',\n')},`],
+    ['CR line endings', rows.join('\r')],
+    ['CRLF line endings', rows.join('\r\n')],
+    ['a leading comment', `// the third run\n${rows.join('\n')}`],
+    ['a Markdown code fence', `\`\`\`json\n${rows.join('\n')}\n\`\`\``],
   ])('the verdict does not depend on how the file is formatted: %s', (_, text) => {
     expect(judged(text).judgement).toEqual(clean.judgement);
   });
@@ -202,7 +202,7 @@ describe('JSON history input', () => {
       `{"ClientId":0,"Input":{"Op":0,"Key":"k"},"Call":${call},"Output":{"Value":"${value}"},"Return":20}`;
     expect(judged(`${put}\n${get('v', 10)}`).judgement.verdict).toBe('ok');
     expect(judged(`${put}\n${get('', 10)}`).judgement.verdict).toBe('violated');
-    // Equal return and call times count as concurrent, even for the same client.
+    // If one operation returns exactly when another is called, they count as concurrent, even for the same client.
     expect(judged(`${put}\n${get('', 9)}`).judgement.verdict).toBe('ok');
   });
 });
@@ -244,7 +244,7 @@ describe('history import edge cases', () => {
     });
   });
 
-  test('when a history is split by independent keys, transactions under different keys can use the same list name', () => {
+  test('in a history with independent keys, lists with the same name under different keys are checked separately', () => {
     const rows = ['A', 'B'].flatMap((key) =>
       [
         ['append', 'x', 1],
@@ -274,7 +274,7 @@ describe('history import edge cases', () => {
     });
   });
 
-  test('reads a current Jepsen log that ends with its results map', () => {
+  test('reads a log from a recent Jepsen version that ends with the map of test results', () => {
     const text = [
       '2026-01-05 09:00:00,100{GMT}\tINFO\t[main] jepsen.core: Test version 1',
       ...EVENTS.map(
@@ -288,7 +288,7 @@ describe('history import edge cases', () => {
   });
 });
 
-test('if two keys are double-booked, the earlier violation is reported', () => {
+test('if two keys are each double-booked by conflicting CAS operations, the earlier violation is reported', () => {
   const cas = (key: string, made: number): string[] =>
     ['invoke', 'ok'].map((type) => `0 ${type} cas ["${key}" [0 ${made}]]`);
   const text = edn(...cas('a', 1), ...cas('b', 1), ...cas('b', 2), ...cas('a', 2));

@@ -90,7 +90,7 @@ describe.each(all)(
       }
     });
 
-    it('every problem kind is described with its field’s label and units', () => {
+    it('validation errors use field labels and units instead of raw paths', () => {
       const texts = PROBLEMS.map((problem) =>
         draftProblemText({ words, says, problems }, RICH, problem),
       );
@@ -105,7 +105,7 @@ describe.each(all)(
       expect(texts[0]).toContain(says.fields.min);
     });
 
-    it('a file error gives the field’s label, line and path', () => {
+    it('the error for an invalid scenario file gives the field’s label, line number and path', () => {
       const path = `fibres.${RICH.fibres.length - 1}.latency.min`;
       const fibre = RICH.fibres.at(-1)!;
       const bad = { ...fibre, latency: { kind: 'uniform', min: 0, max: 5 } };

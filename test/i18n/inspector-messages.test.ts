@@ -176,7 +176,7 @@ function linesOf(
 
 describe('the comparison of the simulator’s default settings with those of the real systems that it models', () => {
   it.each(contexts)(
-    'in the language %s, if a default differs from the real system’s, the two values are shown with different texts',
+    'in the language %s, a default that differs from the real system’s is also displayed differently',
     (_, { inside }) => {
       for (const mode of ['cp', 'ap', 'tunable'] as const) {
         const [beside] = compareDefaults(runOf({ mode }));
@@ -211,7 +211,7 @@ describe('the inspector’s message catalogues in each language', () => {
     },
   );
 
-  it('Hindi uses Devanagari with Latin digits; other languages use no Devanagari', () => {
+  it('Hindi uses Devanagari with Latin digits, and the other languages use no Devanagari', () => {
     for (const [id, messages] of all) {
       for (const [path, leaf] of messages) {
         if (typeof leaf !== 'string') continue;

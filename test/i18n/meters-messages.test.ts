@@ -67,7 +67,7 @@ describe.each(all)('the metrics panel’s messages in the language %s', (languag
       expect(rendered, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
       expect(rendered.length, path).toBeGreaterThan(1);
       if (language !== 'hi') expect(rendered, path).not.toMatch(/[ऀ-ॿ]/);
-      // A Hindi message must contain Devanagari, except technical terms and bare values, which are not translated.
+      // A Hindi message must contain Devanagari, unless it is just a technical term or a bare value.
       else if (!/[tT]erm$|\.(moment|span|named)$/.test(path) && !isOnlyTerms(rendered))
         expect(rendered, path).toMatch(/[ऀ-ॿ]/);
     }

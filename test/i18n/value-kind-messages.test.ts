@@ -83,7 +83,7 @@ async function messagesFor(language: Language, name: ValueKind): Promise<[string
 const others = (Object.keys(valueNouns) as ValueKind[]).filter((name) => name !== 'rupees');
 
 describe.each(LANGUAGE_CHOICES.map(({ id }) => id))(
-  'messages for each kind of value, in language %s',
+  'UI messages for each kind of stored value, in the language %s',
   (language) => {
     test.each(others)(
       'when the stored value is of kind %s rather than rupees, no message mentions money',

@@ -36,7 +36,7 @@ const grid = (lesson: Lesson, step: number) =>
   );
 
 describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
-  test('after the partition heals, every replica shows the sum of the “likes” that the cities showed during it', () => {
+  test('after the partition heals, every replica shows the sum of the likes that each city counted separately', () => {
     const likes = withSeed(lessonOf('likes'), seed);
     const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
     const reader = new LessonEvaluator();
@@ -60,7 +60,7 @@ describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
     expect([...new Set(balances)]).toEqual([expect.any(Number)]);
   });
 
-  test('two clients with overlapping quorums both read ₹600 before either of them writes', () => {
+  test('the quorum diagram shows two concurrent payers both reading ₹600 before either of them writes', () => {
     const lock = withSeed(lessonOf('lock'), seed);
     const rows = grid(lock, 2);
     expect(rows.slice(0, 2).toSorted()).toEqual(['asha read 600: 3 null', 'ravi read 600: 3 null']);
@@ -104,7 +104,7 @@ test('the lesson’s diagram marks a train departure board as stale only once it
   ]);
 });
 
-test('a diagram that compares two runs shows a row of boxes per run, from the payer to the reader or the leader', () => {
+test('a lesson diagram that compares two runs has one row per run, from the paying client to the reader or the leader', () => {
   expect(boxes(lessonOf('beat'), 3)).toEqual([
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',
@@ -150,7 +150,7 @@ describe('figures in a lesson file', () => {
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'in the language %s, lessons 1 to 8 mention every key technical term',
+  'in the language %s, the first eight lessons mention every key technical term',
   async (language) => {
     const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
     // The lesson text that every learner sees, whichever options they choose.

@@ -19,7 +19,7 @@ const example = lessonOf(EXAMPLE);
 const rightIn = (lesson: Lesson) => [...walkLesson(lesson)][2]!.right;
 
 describe('the lesson documentation', () => {
-  test('has an example lesson whose steps all meet their `holds` conditions when it is played', () => {
+  test('has an example lesson whose assertions (`holds`) are all true when it is played', () => {
     expect([...walkLesson(example)].map(({ holds }) => holds)).not.toContain(false);
     expect(rightIn(example)).toEqual([1]);
   });
@@ -31,7 +31,7 @@ describe('the lesson documentation', () => {
   });
 });
 
-describe('the correct answer to a prediction question is computed from the run', () => {
+describe('the correct answer to a lesson’s prediction question is computed from the simulated run', () => {
   test('the correct answer changes when the partition starts earlier', () => {
     const earlier = lessonOf(EXAMPLE.replace('"40 ms"', '"15 ms"'));
     expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
@@ -39,7 +39,7 @@ describe('the correct answer to a prediction question is computed from the run',
     expect(seeds.map((seed) => rightIn(withSeed(earlier, seed)))).toEqual(seeds.map(() => [0]));
   });
 
-  test('the correct answer changes when the client Ravi is placed on the southern side of the partition', () => {
+  test('the correct answer changes when a client is moved to the other side of the partition', () => {
     const settings = ['host', 'site'].map((field) => ({
       path: `clients.ravi.${field}`,
       value: 'worli',
@@ -98,7 +98,7 @@ describe('lesson validation', () => {
       'steps.4.acts',
     ],
     ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'words.en.title'],
-  ])('reports the right field when %s is replaced by %s', (from, to, kind, path) => {
+  ])('names the bad field when %s in a lesson file is replaced by %s', (from, to, kind, path) => {
     expect(EXAMPLE).toContain(from);
     expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({
       ok: false,
@@ -119,7 +119,7 @@ describe('lesson validation', () => {
   });
 });
 
-describe('lesson links', () => {
+describe('share links for lessons', () => {
   test('a link carries a custom lesson and its step, and is short enough for a QR code', () => {
     const fragment = fragmentOf({ lesson: example, step: 2 });
     expect(decodeLink(fragment)).toMatchObject({
@@ -149,7 +149,7 @@ test.each<[Condition, boolean]>([
   [['asha.sees', '<=', 5], false],
   [['asha.sees', 'is', null], true],
   [['asha.says', 'in', ['failed', 'unknown']], false],
-])('the lesson condition %j evaluates to %s', (condition, met) => {
+])('for a fixed set of run metrics, the lesson condition %j evaluates to %s', (condition, met) => {
   expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
 });
 
@@ -168,25 +168,25 @@ describe('the metrics that a lesson reads from its run', () => {
   const hers = pay(ms(1000), 'asha', 200);
 
   test.each([
-    ['never arrived', [hers, cut(1015)], [0, 0, 0, 0]],
-    ['arrived', [hers, cut(1035)], [0, 200, 0, 0]],
+    ['was never applied', [hers, cut(1015)], [0, 0, 0, 0]],
+    ['was applied', [hers, cut(1035)], [0, 200, 0, 0]],
     [
-      'arrived, and Ravi paid from what it left',
+      'was applied, and Ravi then paid from the remaining balance',
       [hers, cut(1035), pay(ms(3000), 'ravi', 200)],
       [0, 200, 200, 200],
     ],
     [
-      'never arrived, and Ravi paid as much',
+      'was never applied, and Ravi then paid the same amount',
       [hers, cut(1015), pay(ms(3000), 'ravi', 200)],
       [0, 0, 200, 200],
     ],
     [
-      'arrived, twice',
+      'was applied, and so was her second unanswered payment',
       [hers, cut(1035), heal(2500), pay(ms(4000), 'asha', 200), cut(4035)],
       [0, 400, 0, 0],
     ],
   ])(
-    'give the amounts acknowledged and debited per client when Asha’s unanswered payment %s',
+    'report each client’s acknowledged and debited amounts when Asha’s unanswered payment %s',
     (_, interventions, books) => {
       expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
     },
@@ -235,27 +235,24 @@ describe('a learner’s attempt at a lesson exercise', () => {
   ];
 
   test.each<[string, Partial<Run>, string | null]>([
-    ['as many acts as it allows', { interventions: withPayments(4) }, null],
-    ['one act more', { interventions: withPayments(5) }, 'too-many'],
-    ['another phone', { interventions: withPayments(1, 'ravi') }, 'not-free'],
+    ['the maximum number of actions', { interventions: withPayments(4) }, null],
+    ['one action too many', { interventions: withPayments(5) }, 'too-many'],
+    ['an action by a different client', { interventions: withPayments(1, 'ravi') }, 'not-free'],
     [
-      'another kind of act',
+      'a kind of action that is not allowed',
       { interventions: [...withPayments(0), { kind: 'crash', at: ms(900), host: 'bkc' }] },
       'not-free',
     ],
-    ['an act of the lesson taken back', { interventions: [] }, 'not-free'],
-    ['another rule', { mode: 'ap' }, 'not-free'],
-    ['another seed', { seed: 8 }, 'not-free'],
-    ['another scenario', { scenario: 'india' }, 'not-free'],
+    ['removing one of the lesson’s own actions', { interventions: [] }, 'not-free'],
+    ['a changed consistency mode', { mode: 'ap' }, 'not-free'],
+    ['a changed seed', { seed: 8 }, 'not-free'],
+    ['a changed scenario', { scenario: 'india' }, 'not-free'],
     [
-      'a richer wallet',
+      'a changed initial balance',
       { settings: [{ path: 'services.main.initial.wallet', value: 9 }] },
       'not-free',
     ],
-  ])(
-    'the exercise’s rules either accept the attempt or give a reason for rejecting it: %s',
-    (_, change, foul) => {
-      expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
-    },
-  );
+  ])('is accepted only if it stays within what the exercise allows: %s', (_, change, foul) => {
+    expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
+  });
 });

@@ -43,7 +43,7 @@ const RIGHT: Readonly<Record<string, readonly string[]>> = {
 
 const UNSOLVABLE = ['quorum andRight', 'beat choose'];
 
-describe.each(LESSONS)('the $id lesson', (lesson) => {
+describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
   test('makes only statements that its simulated runs confirm, on every seed tested', () => {
     const seeds = [
       lesson.run.seed,
@@ -73,7 +73,7 @@ describe.each(LESSONS)('the $id lesson', (lesson) => {
   });
 
   test.each(LINK_LANGUAGES)(
-    'passes the validation for user-written lessons, in %s',
+    'passes the validation for user-written lessons, in the language %s',
     async (language) => {
       const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
       const words = all[lesson.id]!;
@@ -105,7 +105,7 @@ describe('the exercises of the built-in lessons', () => {
   });
 
   test.each(Object.entries(solutions))(
-    'the exercise %s is solved by the solution link recorded for it',
+    'the exercise %s is solved by the run in the share link recorded as its solution',
     (name, fragment) => {
       const link = decodeLink(fragment);
       if (!link.ok) throw new Error(link.problem.kind);
@@ -127,7 +127,7 @@ describe('the exercises of the built-in lessons', () => {
     },
   );
 
-  test('every choice of W and R that keeps the southern side of the partition available also causes violations', () => {
+  test('in the quorum lesson, every W and R that keeps the minority side of the partition available causes violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
     const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
@@ -141,7 +141,7 @@ describe('the exercises of the built-in lessons', () => {
 describe('the lesson that challenges the learner to beat the CAP theorem', () => {
   const beat = builtInLesson('beat')!;
 
-  test('names the guarantee that each possible pair of replies would break', () => {
+  test('names the guarantee that each possible pair of replies to the writer and the reader would break', () => {
     const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
     const lost = judged.map(({ answers, worlds }) => [
       answers.confirms,
@@ -158,7 +158,7 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
     ]);
   });
 
-  test('when the partition is removed, the only quiz option that breaks no guarantee is to wait', () => {
+  test('without the partition, the only correct quiz answer is “Yes, if Delhi waits for the repair”', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
@@ -178,7 +178,7 @@ test.each(TALKS)(
 );
 
 test.each(LINK_LANGUAGES)(
-  'every interview answer has at most 75 words (30 seconds of speech), in %s',
+  'every sample answer to an interview question has at most 75 words (30 seconds of speech), in the language %s',
   async (language) => {
     const answers = Object.values((await loadLearn(language)).interview.questions);
     expect(answers.filter(([, answer]) => answer!.split(/\s+/).length > 75)).toEqual([]);

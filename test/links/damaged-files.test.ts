@@ -119,7 +119,7 @@ const inOneField: fc.Arbitrary<Damaged> = fc
 const related = (a: string, b: string): boolean =>
   `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
-test(`among ${FILES.toLocaleString('en')} corrupted files, the error for each rejected file names the bad field`, () => {
+test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error for each rejected file names the bad field`, () => {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
   harness.until(({ slice }) => slice.time > 0);
@@ -164,8 +164,8 @@ test(`among ${FILES.toLocaleString('en')} corrupted files, the error for each re
   harness.app.stop();
 });
 
-describe('the list of all problems in a draft scenario', () => {
-  test('the list is empty exactly when the scenario parses, and otherwise includes the problem that the parser reports', () => {
+describe('the list of all validation problems in a draft scenario', () => {
+  test('is empty exactly when the scenario parses, and otherwise includes the parser’s error', () => {
     fc.assert(
       fc.property(inOneField, ({ text }) => {
         const data: unknown = JSON.parse(text);
@@ -178,7 +178,7 @@ describe('the list of all problems in a draft scenario', () => {
     );
   });
 
-  test('the list includes every invalid field, and the first dangling reference of each kind', () => {
+  test('includes every invalid field, and the first dangling reference of each kind', () => {
     const fibre = { ...RICH.fibres[0]!, loss: 2, latency: { kind: 'constant', micros: 0 } };
     const shape = { ...RICH, duration: -1, fibres: [fibre, ...RICH.fibres.slice(1)] };
     expect(scenarioProblems(shape).map(({ path }) => path)).toEqual([
@@ -200,7 +200,7 @@ const many = <T>(length: number, make: (i: number) => T): T[] =>
 const main = RICH.services['main']!;
 const ABSURD: readonly (readonly [what: string, file: object, kind: string, field: string])[] = [
   [
-    '10,000 replicas',
+    '10,000 hosts',
     { ...RICH, hosts: many(10_000, (i) => ({ id: `h${i}`, site: 'bkc' })) },
     'too-large',
     'hosts',
@@ -212,7 +212,7 @@ const ABSURD: readonly (readonly [what: string, file: object, kind: string, fiel
     'services.main.hosts',
   ],
   [
-    'a million copies',
+    'a replication factor of one million',
     { ...RICH, services: { main: { ...main, dynamo: { n: 1_000_000 } } } },
     'out-of-range',
     'services.main.dynamo.n',
@@ -224,57 +224,57 @@ const ABSURD: readonly (readonly [what: string, file: object, kind: string, fiel
     'fibres.0.latency.micros',
   ],
   [
-    'no latency at all',
+    'zero latency',
     { ...RICH, fibres: [{ ...RICH.fibres[0], latency: { kind: 'uniform', min: 0, max: 0 } }] },
     'out-of-range',
     'fibres.0.latency.min',
   ],
   [
-    'a cable that leads to where it begins',
+    'a network link from a site to itself',
     { ...RICH, fibres: [{ ...RICH.fibres[0], b: RICH.fibres[0]!.a }, ...RICH.fibres.slice(1)] },
     'contradicts',
     'fibres.0.b',
   ],
   [
-    'a cable to nowhere',
+    'a network link to an unknown site',
     { ...RICH, fibres: [{ ...RICH.fibres[0], b: 'atlantis' }] },
     'unknown-reference',
     'fibres.0.b',
   ],
   [
-    'a machine that stands on itself',
+    'a host that names itself as its site',
     { ...RICH, hosts: [{ id: 'ouroboros', site: 'ouroboros' }] },
     'unknown-reference',
     'hosts.0.site',
   ],
   [
-    'two places of one name',
+    'two sites with the same id',
     { ...RICH, sites: [...RICH.sites, RICH.sites[0]] },
     'duplicate',
     'sites.5.id',
   ],
   [
-    'a phone of a service called like a prototype’s field',
+    'a client of an unknown service named `constructor`',
     { ...RICH, clients: [{ ...RICH.clients[0], service: 'constructor' }] },
     'unknown-reference',
     'clients.0.service',
   ],
-  ['a duration of for ever', { ...RICH, duration: 1e300 }, 'out-of-range', 'duration'],
-  ['a name as long as a book', { ...RICH, name: 'x'.repeat(400_000) }, 'out-of-range', 'name'],
+  ['a duration of 1e300', { ...RICH, duration: 1e300 }, 'out-of-range', 'duration'],
+  ['a 400,000-character name', { ...RICH, name: 'x'.repeat(400_000) }, 'out-of-range', 'name'],
   [
-    'a timeline without end',
+    'a timeline of 5,000 events',
     { ...RICH, timeline: many(5_000, () => RICH.timeline[2]) },
     'too-large',
     'timeline',
   ],
   [
-    'a fault of a machine that is not there',
+    'a crash of an unknown host',
     { ...RICH, timeline: [{ kind: 'crash', at: 5, host: 'atlantis' }] },
     'unknown-reference',
     'timeline.0.host',
   ],
   [
-    'heartbeats every millisecond among all',
+    'heartbeats every millisecond among 64 replicas',
     {
       ...RICH,
       clients: [],
@@ -296,8 +296,8 @@ const ABSURD: readonly (readonly [what: string, file: object, kind: string, fiel
   ],
 ];
 
-describe('damaged files with absurd values', () => {
-  test.each(ABSURD)('a file with an absurd value is rejected, and the error gives the field’s path: %s', (_, file, kind, field) => {
+describe('opening an invalid scenario file', () => {
+  test.each(ABSURD)('a file with %s is rejected, and the error gives the field’s path', (_, file, kind, field) => {
     expect(openText(JSON.stringify(file))).toMatchObject({
       ok: false,
       notice: { key: 'file', parameters: { kind, field } },

@@ -19,7 +19,10 @@ import { openAppHarness } from '../worker/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A link from engine revision 4 that sets the `merging` scenario's seats to `last-writer`, which is now invalid. */
+/**
+ * A share link from engine revision 4. It resolves conflicts over seats in the `merging` scenario by `last-writer`,
+ * which is no longer valid.
+ */
 const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
 
 const STOCK = 'services.main.keys.stock';
@@ -41,19 +44,19 @@ const MERGED = { kind: 'shares', join: 'merge' };
 const CHOSEN = [{ path: 'strategy', value: 'other' }];
 
 test.each<[string, Partial<Run>, object]>([
-  ['in the scenario', { scenario: SHARES }, MERGED],
-  ['by a setting', { scenario: COUNTER, settings: [set('kind', 'shares')] }, MERGED],
+  ['set in the scenario', { scenario: SHARES }, MERGED],
+  ['set by a run setting', { scenario: COUNTER, settings: [set('kind', 'shares')] }, MERGED],
   [
-    'by a strategy',
+    'set by a preset',
     { scenario: { ...COUNTER, strategies: { other: [set('kind', 'shares')] } }, settings: CHOSEN },
     MERGED,
   ],
   [
-    'that a strategy turns into a wallet',
+    'changed to a wallet by a preset',
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('a key declared as `shares` %s, without `join: merge`, is migrated in an old run but rejected in a current one', (_, written, stock) => {
+])('data type `shares` without `join: merge` is migrated in a run from an older engine, but rejected in a new run (%s)', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);
@@ -68,14 +71,14 @@ test('a scenario file that uses the data type `shares` without `join: merge` is 
   expect(readRunFile(JSON.stringify(SHARES))).toMatchObject({ problem: { path: `${STOCK}.join` } });
 });
 
-test('an old run that needs no migration is unchanged', () => {
+test('a run from an older engine is left unchanged if it needs no migration', () => {
   const run = old({ scenario: COUNTER });
   const link = decodeLink(asLink(run));
   expect(link.ok && [link.value.migrated, link.value.run.settings]).toEqual([undefined, []]);
   expect(link.ok && link.value.run.scenario).toEqual(COUNTER);
 });
 
-test('the compared runs in an old link are migrated too', () => {
+test('a share link from an older engine has its side-by-side comparison runs migrated too', () => {
   const compared = [[0, 0, 0, [[`${STOCK}.kind`, 'shares']]]];
   const link = decodeLink(linkOf([COUNTER, 0, 0, 1, 0, 0, 4, 0, 0, 0, compared]));
   const { migrated, compare = [] } = link.ok ? link.value : {};
@@ -83,9 +86,9 @@ test('the compared runs in an old link are migrated too', () => {
 });
 
 test.each([
-  ['link', 'openLink', RELEASED],
+  ['share link', 'openLink', RELEASED],
   ['run file', 'openFile', JSON.stringify(old({ scenario: SHARES }))],
-] as const)('the page shows a migration notice when it opens an old %s', (_, open, text) => {
+] as const)('opening a %s from an older engine shows a migration notice', (_, open, text) => {
   const harness = openAppHarness({});
   harness.app.actions.skipOpening();
   harness.frame();
@@ -94,7 +97,7 @@ test.each([
   expect(revisionText(en, harness.state().notice!.parameters)).toContain(en.migrated);
 });
 
-test('the `simulate` command warns that an old link or file was migrated', () => {
+test('the `simulate` command warns that a share link or run file from an older engine was migrated', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cap-migrated-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'run.json');

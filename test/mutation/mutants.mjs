@@ -1,6 +1,6 @@
 /**
- * Generates mutants of a source file, each changing one operator, condition, early return or constant. Names
- * contain the file, function and change but no line number, so entries in survivors.json outlast edits.
+ * Generates mutants of a source file, each changing one operator, condition, early return or constant. A mutant's name
+ * has no line number, so that its entry in survivors.json stays valid after edits.
  */
 import { parseAst } from 'vite';
 
@@ -129,7 +129,7 @@ export function withSwitches(code, mutants) {
     let text = '';
     let at = start;
     for (const one of inside) {
-      if (one.start < at) continue; // Skip a mutant nested in the previous one; it was inlined as part of that one.
+      if (one.start < at) continue; // Skip a mutant that is nested in the previous one, since the recursive call has already inlined it.
       const parts = inside.filter(
         (other) => other !== one && other.start >= one.start && other.end <= one.end,
       );

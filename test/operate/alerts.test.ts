@@ -105,7 +105,7 @@ test('a leader that crashes and restarts at once causes no false alarm', () => {
   expect(alerts).toMatchObject([{ name: 'suspicion', isTrue: true }]);
 });
 
-test('a delayed takeover is not listed in the incident report as a suspected leader failure', () => {
+test('the incident report does not mistake a scheduled takeover by a follower for a suspected leader failure', () => {
   const before = simulated(runOf({ mode: 'cp' }), 2 * SECOND);
   const follower = before.replicas.find(({ slot }) => before.facts(slot)!.role === 'follower')!;
   const host = before.scenario.hosts[follower.host]!.id;

@@ -33,7 +33,7 @@ const everyTest = (verdict: string) =>
 const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
-describe('the standard suite of fault tests (the battery)', SLOW, () => {
+describe('the app’s standard suite of fault-injection tests', SLOW, () => {
   test('finds that CP mode keeps its consistency guarantees but misses the SLA @prove', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
@@ -78,7 +78,7 @@ describe('the standard suite of fault tests (the battery)', SLOW, () => {
     }
   });
 
-  test('when no request is answered during a fault test, it gets the verdict `untested` and fails the availability check', () => {
+  test('a fault test in which no request is answered is rated `untested` and fails the availability check', () => {
     const plan = planBattery(runOf({}));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const crashes = simulated(isolation.run, 0).scenario.hosts.map(({ id: host }) => ({
@@ -111,7 +111,7 @@ describe('the standard suite of fault tests (the battery)', SLOW, () => {
     expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
   });
 
-  test('the checklist’s capacity item passes or fails according to a run at twice the normal load @prove', () => {
+  test('the readiness checklist’s capacity check is decided by a run at twice the normal load @prove', () => {
     const capacityAt = (serviceMicros: number) => {
       const plan = planBattery(
         runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }),

@@ -40,7 +40,7 @@ describe(
   { timeout: 600_000 },
   () => {
     test.each(['mumbai', 'india'])(
-      'in %s, the search for a violation finds two concurrent QUORUM payments that conflict without any fault @prove',
+      'finds two concurrent QUORUM payments that conflict without any fault, in scenario %s @prove',
       (scenario) => {
         const { found } = search(
           { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
@@ -57,7 +57,7 @@ describe(
     );
 
     test.each(['mumbai', 'india'])(
-      'finds the fewest link cuts that leave a client without service in %s @prove',
+      'finds the fewest link cuts that leave a client without service, in scenario %s @prove',
       (scenario) => {
         const { found } = search({ scenario }, 'outage');
         const simulation = replayed(found);
@@ -89,7 +89,7 @@ describe(
       expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
     });
 
-    test('the fault search reports that nothing was tested if no client makes a request', () => {
+    test('reports that nothing was tested if no client makes a request', () => {
       const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
       const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
       const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
@@ -98,7 +98,7 @@ describe(
       expect(lines).toEqual([expect.stringContaining('no requests')]);
     });
 
-    test('when Raft has an injected bug, the search finds a partition that breaks CP’s guarantees', () => {
+    test('finds a linearizability violation when Raft has an injected bug', () => {
       const settings = [
         { path: 'services.main.raft.bug', value: 'majority-of-reachable' },
         { path: 'services.main.raft.checkQuorum', value: false },
@@ -108,7 +108,7 @@ describe(
       expect(replayed(found).measures().verdict).toBe('violated');
     });
 
-    test('when background traffic already loses a write, the search finds that loss without adding faults or requests @prove', () => {
+    test('adds no faults or requests if the scenario’s background traffic already loses a write @prove', () => {
       const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
       expect(found).toMatchObject({ faults: [], requests: 0 });
       expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);

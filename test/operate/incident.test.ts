@@ -46,7 +46,7 @@ const LEADER = leaderOf(planted('cp', [], {}));
 const [CLIENT, HOST] = LEADER === 'andheri' ? ['asha', 'nariman-point'] : ['ravi', 'andheri'];
 const SERIAL = { 'services.main.read': 'SERIAL', 'services.main.write': 'SERIAL' };
 
-describe('the incident report identifies the cause when a run has a single fault', () => {
+describe('the root-cause analysis in the incident report', () => {
   const later = 5 * SECOND;
   const pairs: [string, string][] = [[LEADER, HOST]];
   test.each<[string, Run, string, string]>([
@@ -126,7 +126,7 @@ describe('the incident report identifies the cause when a run has a single fault
       'short-timeout',
     ],
     [
-      'a failure detector that is too quick',
+      'a failure detector that suspects slow replicas',
       planted('tunable', [...onAllLinks('extra', 2 * SECOND), check(at + SECOND, CLIENT)], {}),
       'settings',
       'false-suspicion',
@@ -138,7 +138,7 @@ describe('the incident report identifies the cause when a run has a single fault
       'contention',
     ],
     [
-      'a switch of mode',
+      'a switch from CP to AP mode',
       planted(
         'cp',
         [pay(later, CLIENT, 1), { kind: 'switch', at: later + ms(5), service: 'main', mode: 'ap' }],
@@ -171,7 +171,7 @@ describe('the incident report identifies the cause when a run has a single fault
     },
   );
 
-  test('when payments fail because their bank is cut off, the cause given is choosing consistency over availability @prove', () => {
+  test('payments that fail because their bank is cut off are attributed to choosing consistency over availability @prove', () => {
     const run = runOf({ scenario: 'upi-evening' });
     const { causes } = incidentOf(run, 110 * SECOND);
     expect(causes).toMatchObject([{ class: 'chosen-consistency', reason: 'service-unreachable' }]);
@@ -179,7 +179,7 @@ describe('the incident report identifies the cause when a run has a single fault
 });
 
 describe.each(['cp', 'ap', 'tunable'] as const)(
-  'the incident report of a partition under %s',
+  'the incident report of a partition in %s mode',
   (mode) => {
     const run = planted(mode, [cut(ISLAND), { kind: 'heal', at: 7 * SECOND, fibres: ISLAND }]);
     const incident = incidentOf(run);
@@ -204,7 +204,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
       expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
     });
 
-    test('replicas suspect their unreachable peers within a second, and stop suspecting them after the partition heals', () => {
+    test('shows that replicas suspect unreachable peers within a second, and stop once the partition heals', () => {
       const { suspicions, events, kpis } = incident;
       expect(suspicions.length).toBeGreaterThan(0);
       for (const { faultSince, since, until } of suspicions) {
@@ -220,7 +220,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('cuts made a microsecond apart, as they are during a playback pause, share one detection time', () => {
+test('the incident report gives one detection time to network links that are cut a microsecond apart', () => {
   const cuts = [...ISLAND, 'airoli'].map((fibre, i) => ({ ...cut([fibre]), at: at + i }));
   const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
   const { noticedAt } = events[ISLAND.length - 1]!;
@@ -228,7 +228,7 @@ test('cuts made a microsecond apart, as they are during a playback pause, share 
   expect(events.map((one) => one.noticedAt)).toEqual(cuts.map(() => noticedAt));
 });
 
-test('a violation unrelated to a fault does not count as detecting that fault', () => {
+test('a consistency violation unrelated to a fault does not count as detecting that fault', () => {
   const race = [pay(4 * SECOND, 'asha', 100), pay(4 * SECOND, 'ravi', 200)];
   const { alerts, events, kpis } = incidentOf(planted('ap', [cut(['airoli']), ...race], {}));
   expect(alerts.map(({ name }) => name)).toEqual(['violation']);

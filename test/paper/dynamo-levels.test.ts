@@ -55,7 +55,7 @@ const placed = fc
   );
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 9 }));
 
-test('every level is satisfied exactly when Cassandra’s definition says so, for any number of datacentres', () => {
+test('every consistency level is satisfied exactly when Cassandra’s definition says so, for any number of datacentres', () => {
   forAll(1000, placed, anyLevel, ([regions, answered], level) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
@@ -109,7 +109,7 @@ test.each([
   ['EACH_QUORUM', 'failed'],
   ['ALL', 'failed'],
 ] as const)(
-  'when two cities with three replicas each are partitioned, a request at consistency level %s has the outcome `%s`',
+  'when two datacentres of three replicas each are partitioned, a request at consistency level %s has the outcome `%s`',
   (level, outcome) => {
     const regions = ['mumbai', 'mumbai', 'mumbai', 'delhi', 'delhi', 'delhi'];
     const nodes = new Cluster(6, { read: level, write: level, regions });
@@ -127,7 +127,7 @@ test('with six replicas split 3 + 3, a QUORUM write’s reply says that it reach
   expect(nodes.replies.get(id)?.gathered).toEqual({ have: 3, of: 6, need: 4 });
 });
 
-test('LOCAL_QUORUM counts only the coordinator’s datacentre, so it works on both sides of a cut', () => {
+test('LOCAL_QUORUM counts only the coordinator’s datacentre, so it works on both sides of a partition', () => {
   const nodes = new Cluster(6, {
     read: 'LOCAL_QUORUM',
     write: 'LOCAL_QUORUM',
@@ -142,7 +142,7 @@ test('LOCAL_QUORUM counts only the coordinator’s datacentre, so it works on bo
 const ALTERNATING = ['a', 'b', 'a', 'b', 'a', 'b'];
 const inCityOf = (replica: number): number[] => (replica % 2 === 0 ? [0, 2, 4] : [1, 3, 5]);
 
-test('a read asks the replicas in its own city first', () => {
+test('a read asks the replicas in its coordinator’s datacentre first', () => {
   const nodes = new Cluster(6, { read: 'THREE', regions: ALTERNATING });
   for (const replica of [0, 1, 2, 3, 4, 5]) {
     nodes.invoke(replica, read());
@@ -151,7 +151,7 @@ test('a read asks the replicas in its own city first', () => {
   }
 });
 
-test('a sloppy quorum picks a fallback in the unavailable replica’s own city', () => {
+test('a sloppy quorum picks a fallback replica in the same datacentre as the unavailable replica', () => {
   const settings = { regions: ALTERNATING, perRegion: 1, quorum: 'sloppy' } as const;
   const config = dynamoConfig([0, 1, 2, 3, 4, 5], settings);
   for (const key of ['wallet', 'bonus', 'rent']) {

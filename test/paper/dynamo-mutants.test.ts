@@ -37,8 +37,8 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const apart = groups([0], [1]);
     nodes.run(SECOND, apart);
     nodes.invoke(0, write(500));
-    // Replica 1's heartbeat makes replica 0 send it the hinted write. Drop that message, so that the write arrives only
-    // if replica 0 kept the hint.
+    // Replica 1's heartbeat prompts replica 0 to hand off its hint. Drop that handoff, so that the write reaches
+    // replica 1 only if replica 0 keeps the hint and retries.
     nodes.timeout(1, 'heartbeat');
     nodes.deliver(1, 0);
     nodes.drop(0, 1);
@@ -83,7 +83,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // Set the balance to 400 before the pending payment of 100 reads it. The payment must then leave 300.
+    // This write of 400 lands before the pending payment of 100 reads the balance, so 300 must remain.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -171,7 +171,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));
-    // Replica 2 misses the write but still gets heartbeats. Its read must be fresh or report an age of at least 1 s.
+    // Replica 2 misses the write but still gets heartbeats. Its read must be fresh or report at least 1 s of staleness.
     nodes.drop(0, 2);
     nodes.run(SECOND);
     const id = nodes.invoke(2, read());
@@ -208,7 +208,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** True if two replicas end up with all three changes: an initial one, and two concurrent ones. */
+/** Makes one change, then a concurrent change at each of two replicas. True if both end up with all three. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {
@@ -255,7 +255,7 @@ function minorityRefuses(given: Given): boolean {
 }
 
 test.each(DYNAMO_BUGS)(
-  'the check for the injected bug %s passes without that bug and fails with it',
+  'the check for the injected Dynamo bug %s passes without that bug and fails with it',
   (bug) => {
     expect(CHECKS[bug]({})).toBe(true);
     expect(CHECKS[bug]({ bug })).toBe(false);

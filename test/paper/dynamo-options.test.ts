@@ -19,7 +19,7 @@ const askedIn = (nodes: Cluster, phase: 'read' | 'write'): string[] =>
     .filter((note) => note.phase === phase)
     .map(({ asked }) => asked.toSorted((a, b) => a - b).join(''));
 
-test('randomly chosen quorums are uniformly distributed and reproducible from the salt @prove', () => {
+test('randomly chosen quorums are uniformly distributed and reproducible from their seed (`salt`) @prove', () => {
   const drawn = (salt: number): string[] => {
     const random = { readFanout: 'random-quorum', writeFanout: 'random-quorum', salt } as const;
     const nodes = new Cluster(3, { ...NO_REPAIR, ...random });
@@ -133,7 +133,10 @@ test('Cassandra: the speculative retry delay is a percentile of read latency, in
   expect(rescued()).toBe(100 * MS);
 });
 
-/** Writes to replica 0 alone, then starts a read there. Returns the read's id and the stale replicas that replied. */
+/**
+ * Stores a write on replica 0 only, then starts a read there. Returns the read's id and the other replicas that it
+ * queries, which are all stale.
+ */
 function readsWhatOneHas(nodes: Cluster): { id: number; stale: readonly number[] } {
   nodes.invoke(0, write(500));
   for (const other of [1, 2, 3, 4]) nodes.drop(0, other);

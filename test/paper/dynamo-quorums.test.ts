@@ -18,7 +18,7 @@ import {
 
 const ISLAND = groups([0, 1], [2, 3, 4]);
 
-test('§4.2 a joining replica takes over some keys, and no key moves between the existing replicas', () => {
+test('Dynamo §4.2 a joining replica takes over some keys, and no key moves between the existing replicas', () => {
   const [four, five] = [ringOf([0, 1, 2, 3], 1), ringOf([0, 1, 2, 3, 4], 1)];
   const keys = Array.from({ length: 1000 }, (_, index) => `wallet-${index}`);
   const first = (ring: typeof four, key: string): number => preferenceOrder(ring, key)[0]!;
@@ -29,7 +29,7 @@ test('§4.2 a joining replica takes over some keys, and no key moves between the
   expect(moved.length).toBeLessThan(300);
 });
 
-test('§4.3 a key is stored on exactly the first n replicas of its preference list', () => {
+test('Dynamo §4.3 a key is stored on exactly the first n replicas of its preference list', () => {
   const nodes = new Cluster(5, { n: 3 });
   nodes.perform(0, write(500));
   const owners = preferenceOrder(nodes.state(0).ring, 'wallet').slice(0, 3);
@@ -39,7 +39,7 @@ test('§4.3 a key is stored on exactly the first n replicas of its preference li
   expect(holders).toEqual([...owners].sort((x, y) => x - y));
 });
 
-test('§4.4 in the paper’s vector clock example, version D5 [Sx3, Sy1, Sz1] reconciles the concurrent versions D3 and D4', () => {
+test('Dynamo §4.4 in the paper’s vector clock example, version D5 reconciles the concurrent versions D3 and D4', () => {
   const [Sx, Sy, Sz] = [0, 1, 2];
   const d1 = advanceVector([], Sx, 1);
   const d2 = advanceVector(d1, Sx, 2);
@@ -52,7 +52,7 @@ test('§4.4 in the paper’s vector clock example, version D5 [Sx3, Sy1, Sz1] re
   expect([compare(d5, d3), compare(d5, d4)]).toEqual(['after', 'after']);
 });
 
-test('§4.5 any replica can coordinate a key, even one that does not store it', () => {
+test('Dynamo §4.5 any replica can coordinate a key, even one that does not store it', () => {
   const nodes = new Cluster(5, { n: 2 });
   const outsider = preferenceOrder(nodes.state(0).ring, 'wallet')[4]!;
   const paid = nodes.perform(outsider, pay(100));
@@ -60,7 +60,7 @@ test('§4.5 any replica can coordinate a key, even one that does not store it', 
   expect(nodes.state(outsider).store.has('wallet')).toBe(false);
 });
 
-test('§4.5 a write succeeds once W - 1 other replicas have acknowledged it to the coordinator', () => {
+test('Dynamo §4.5 a write succeeds once W - 1 other replicas have acknowledged it to the coordinator', () => {
   const nodes = new Cluster(5, { write: 3 });
   const id = nodes.invoke(0, write(500));
   nodes.exchange(0, 1);
@@ -95,7 +95,7 @@ test('with `writeFanout` set to `quorum`, a write is sent to only W replicas rat
   expect(nodes.held().filter((data) => data === 500)).toHaveLength(3);
 });
 
-test('§4.5 when R + W > N, a read returns the last acknowledged write', () => {
+test('Dynamo §4.5 when R + W > N, a read returns the last acknowledged write', () => {
   const nodes = new Cluster(3, NO_REPAIR);
   nodes.invoke(0, write(500));
   nodes.drop(0, 2);
@@ -136,7 +136,7 @@ test('even with R + W > N, the later of two reads during a write can return the 
   expect(nodes.replies.has(wrote)).toBe(false);
 });
 
-test('a write that timed out can surface later', () => {
+test('a write that timed out can still be returned by a later read', () => {
   const nodes = new Cluster(3, NO_REPAIR);
   const wrote = nodes.invoke(0, write(500));
   nodes.drop(0, 1);
@@ -206,7 +206,7 @@ test('as in Cassandra, a write at ONE fails if no owner of the key is reachable,
   expect(nodes.hintsAt(others[0]!)).toBe(0);
 });
 
-test('§4.6 sloppy quorum: if a key’s owners are unreachable, the first n healthy replicas accept the write', () => {
+test('Dynamo §4.6 sloppy quorum: if a key’s owners are unreachable, the first n healthy replicas accept the write', () => {
   const nodes = new Cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2 });
   const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);
@@ -242,7 +242,7 @@ test('Cassandra: the coordinator stores hints for suspected replicas and for tho
   expect(nodes.hintsAt(2)).toBe(3);
 });
 
-test('Cassandra: no new hints are stored after three hours, but existing hints are still delivered', () => {
+test('Cassandra: no new hints are stored for a replica unreachable for three hours, but existing ones are delivered', () => {
   const nodes = new Cluster(2, {
     read: 'ONE',
     write: 'ONE',

@@ -20,7 +20,7 @@ const ISLAND = groups([0, 1], [2, 3, 4]);
 test.each([
   ['hints alone', { antiEntropyInterval: 0, readRepair: 'off' }],
   ['anti-entropy alone', { hintedHandoff: false, readRepair: 'off' }],
-] as const)('§4.6, §4.7 after a partition heals, all replicas converge by %s', (_, repairs) => {
+] as const)('Dynamo §4.6, §4.7 replicas converge after a partition heals, by %s', (_, repairs) => {
   const nodes = new Cluster(5, { ...ALWAYS_AN_ANSWER, ...repairs });
   nodes.run(SECOND, ISLAND);
   nodes.invoke(0, pay(400));
@@ -43,7 +43,7 @@ test('hints repair a write whose messages were lost, even if no replica was ever
   expect(nodes.held()).toEqual([500, 500, 500]);
 });
 
-test('§4.5 read repair updates a stale replica that took part in the read', () => {
+test('Dynamo §4.5 read repair updates a stale replica that took part in the read', () => {
   const nodes = new Cluster(3, { ...NO_REPAIR, read: 'ALL', readRepair: 'async' });
   nodes.invoke(0, write(500));
   nodes.drop(0, 2);
@@ -217,7 +217,7 @@ test('Cassandra: a periodic commit log acknowledges before syncing, so a crash c
   expect(after('periodic')).toEqual(['ok', '600']);
 });
 
-test('a fallback replica acknowledges a hint only once it is on disk', () => {
+test('a fallback replica acknowledges a write only once the write’s hint is on disk', () => {
   const nodes = new Cluster(2, { n: 1, write: 'ONE', quorum: 'sloppy' });
   const [owner, standIn] = preferenceOrder(nodes.state(0).ring, 'wallet');
   nodes.run(SECOND, groups([0], [1]));
@@ -229,7 +229,7 @@ test('a fallback replica acknowledges a hint only once it is on disk', () => {
   expect(dynamoProtocol.hintsFor(nodes.state(standIn!))).toMatchObject([{ owner }]);
 });
 
-test('§4.8.3 failure detection is local: a silent replica is suspected until any message arrives from it', () => {
+test('Dynamo §4.8.3 failure detection is local: a silent replica is suspected until any message arrives from it', () => {
   const nodes = new Cluster(3);
   nodes.run(300 * MS, groups([0, 1], [2]));
   expect([...nodes.state(0).suspected]).toEqual([]);
@@ -243,7 +243,7 @@ test('§4.8.3 failure detection is local: a silent replica is suspected until an
   expect([0, 1, 2].map((replica) => nodes.state(replica).suspected.size)).toEqual([0, 0, 0]);
 });
 
-test('a payment above the balance is declined and writes nothing', () => {
+test('in Dynamo, a payment above the balance is declined and writes nothing', () => {
   const nodes = new Cluster(3);
   const id = nodes.perform(0, pay(700));
   expect(nodes.replies.get(id)).toMatchObject({

@@ -48,13 +48,13 @@ test('an AppendEntries that overlaps the snapshot leaves the log unchanged', () 
   expect(cluster.invariants.broken).toEqual([]);
 });
 
-test('a compacted log returns no more entries than requested', () => {
+test('a compacted Raft log returns no more entries than requested', () => {
   const { log } = compacted().state(0);
   expect(log.first).toBeGreaterThan(0);
   expect(entriesFrom(log, log.first + 1, 1)).toEqual([log.entries[1]]);
 });
 
-test('a replica’s preset initial term and log survive a crash', () => {
+test('a Raft replica’s preset initial term and log survive a crash', () => {
   const members = [0, 1];
   const past = { term: 1, log: [1], elapsed: 0 };
   const config = { ...raftConfig(members), past };
@@ -76,7 +76,7 @@ test('a replica’s preset initial term and log survive a crash', () => {
   expect(raft.boot(0, config, journal)).toMatchObject({ term: 1, log: { length: 2 } });
 });
 
-test('the coordinator answers a retried read again, even while it still waits for other replicas’ replies', () => {
+test('a Dynamo read that was already answered is answered again if retried while some replicas have yet to reply', () => {
   const nodes = new dynamo.Cluster(3, { read: 'ONE', readFanout: 'all' });
   const id = nodes.invoke(0, dynamo.read());
   const answers = (): number => nodes.log.filter((line) => line.includes('  answer')).length;

@@ -56,7 +56,10 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   /** Stop once the 10 % miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
   const HOPELESS = 8;
 
-  /** Races the two miners. Returns the 90 % miner's chain height just before it takes the lead for good. */
+  /**
+   * Races the two miners. Returns the 90 % miner's chain height at the last moment when the 10 % miner was level or
+   * ahead.
+   */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -74,7 +77,7 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   }
 
   test(
-    `in ${RUNS} races, the 10 % miner draws level at height z or later as often as the exact formula predicts @prove`,
+    `in ${RUNS} races, the 10 % miner catches up after 1 to 6 blocks as often as the exact formula predicts @prove`,
     { timeout: 600_000 },
     () => {
       const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
@@ -166,8 +169,8 @@ describe('Nakamoto consensus after a partition', () => {
   });
 
   test.each([
-    ['does not bring back a payment that was dropped, though a deposit covers it', 400, 110, 700],
-    ['keeps a discarded payment that still fits', 100, 101.1, 600],
+    ['does not revive a dropped payment, even if a later deposit covers it', 400, 110, 700],
+    ['keeps a payment from the discarded fork if the balance still covers it', 100, 101.1, 600],
   ])('restarting a miner %s', (_, amount, crashesAt, balance) => {
     const change = { kind: 'add', amount: 500 } as const;
     const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
@@ -191,7 +194,7 @@ describe('Nakamoto consensus after a partition', () => {
   });
 });
 
-test('a payment is counted as undone exactly when it was confirmed but is missing from the balances @prove', () => {
+test('a blockchain payment counts as rolled back exactly when it was confirmed but is missing from the balances @prove', () => {
   let total = 0;
   for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
@@ -224,7 +227,7 @@ test('a payment is counted as undone exactly when it was confirmed but is missin
   expect(total).toBeGreaterThan(100);
 });
 
-test('a service can switch out of a blockchain mode, keeping its confirmed balances, but not into one', () => {
+test('a service keeps its confirmed balances when it leaves a blockchain mode, and cannot switch into one', () => {
   const to = (mode: string) =>
     ({ kind: 'switch', at: 60 * SECOND, service: 'main', mode }) as Intervention;
   for (const mode of ['cp', 'ap']) {
@@ -240,7 +243,7 @@ test('a service can switch out of a blockchain mode, keeping its confirmed balan
   expect(() => createSimulation(runOf({ scenario: twoMiners({}, [to('bft')]) }))).toThrow(/mode/);
 });
 
-test('validation rejects mining power for an unknown host, and data types other than wallets', () => {
+test('validation of a blockchain scenario rejects hash power for an unknown host, and data types other than wallets', () => {
   const paths = (scenario: Scenario) => scenarioProblems(scenario).map(({ path }) => path);
   expect(paths(twoMiners({ hashPower: { huge: 5 } }))).toEqual([
     'services.main.nakamoto.hashPower.huge',

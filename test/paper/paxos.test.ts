@@ -109,7 +109,7 @@ describe('a Paxos acceptor', () => {
 });
 
 describe('a Paxos proposer', () => {
-  test('waits for a majority in each of four rounds, and answers only after the commit', () => {
+  test('waits for a majority in each of four rounds, and replies to the client only after the commit', () => {
     const nodes = serial(5);
     const id = nodes.invoke(0, pay(400));
     for (const kind of ['paxos-prepare', 'paxos-read', 'paxos-propose', 'paxos-commit'] as const) {
@@ -123,7 +123,7 @@ describe('a Paxos proposer', () => {
     expect(nodes.held()).toEqual([200, 200, 200, 600, 600]);
   });
 
-  test('counts a duplicated answer once', () => {
+  test('counts a duplicated promise once', () => {
     const nodes = serial(5);
     nodes.invoke(0, pay(400));
     nodes.deliver(0, 1);
@@ -198,7 +198,7 @@ describe('a Paxos proposer', () => {
     expect(balanceAt(nodes, 2, WITHOUT_N0)).toBe(200);
   });
 
-  test('backs off after losing, then retries with a ballot above the winner’s even if its clock is behind', () => {
+  test('backs off after losing to a higher ballot, then retries with a ballot above the winner’s even if its clock is behind', () => {
     const nodes = serial(3, {}, [0, 0, 60 * SECOND]);
     nodes.perform(2, pay(100), WITHOUT_N0);
     const id = nodes.perform(0, pay(100));
@@ -267,7 +267,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandra�
     },
   );
 
-  test('the operation takes only three rounds (prepare, read, propose), since there is nothing to commit', () => {
+  test('takes only three rounds (prepare, read, propose), since there is nothing to commit', () => {
     const nodes = serial();
     const id = nodes.invoke(0, read());
     for (const kind of ['paxos-prepare', 'paxos-read', 'paxos-propose'] as const) {
@@ -280,7 +280,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandra�
 });
 
 describe('a retried Paxos request', () => {
-  test('when the retry goes to another coordinator, it gets the original reply, even after other writes', () => {
+  test('gets the original reply from another coordinator, even after other writes', () => {
     const nodes = serial();
     const id = nodes.perform(0, pay(100));
     nodes.perform(1, pay(50));
@@ -292,7 +292,7 @@ describe('a retried Paxos request', () => {
     expect(nodes.held()).toEqual([450, 450, 450]);
   });
 
-  test('when a declined payment is retried, it stays declined even if the balance has grown', () => {
+  test('is declined again if the original payment was declined, even if the balance has grown', () => {
     const nodes = serial();
     const id = nodes.perform(0, pay(700));
     nodes.perform(1, write(1000));
@@ -303,7 +303,7 @@ describe('a retried Paxos request', () => {
     expect(nodes.held()).toEqual([1000, 1000, 1000]);
   });
 
-  test('a retry has no effect if it arrives after the client’s next payment', () => {
+  test('has no effect if it arrives after the client’s next payment', () => {
     const nodes = serial();
     const id = nodes.perform(0, pay(100));
     nodes.perform(0, pay(50));
@@ -330,7 +330,7 @@ describe('Paxos within one region (the LOCAL_SERIAL level)', () => {
     ['one region', 1, ['declined', 'ok']],
     ['two regions', 3, ['ok', 'ok']],
   ])(
-    'when two clients concurrently pay 400 from a balance of 600, both succeed only if they are in different regions (%s)',
+    'two concurrent payments that together overdraw a balance both succeed only in different regions (%s)',
     (_, rival, outcomes) => {
       const nodes = serial(6, LOCAL);
       const ids = [nodes.invoke(0, pay(400)), nodes.invoke(rival, pay(400))];

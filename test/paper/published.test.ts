@@ -15,8 +15,8 @@ vi.setConfig({ testTimeout: 900_000 });
 interface SmokeCheck {
   readonly runs: number;
   /**
-   * Ids of the published results that the smoke check must confirm within tolerance. The remaining results pass unless
-   * the check contradicts them.
+   * Ids of the published results that the smoke check must reproduce within tolerance. For the other results, an
+   * inconclusive check is enough.
    */
   readonly settles: readonly string[];
   /** A deliberate mistake in one scenario. The experiment must detect it within `runs` runs. */
@@ -80,8 +80,8 @@ function part({ published, scenarios }: Experiment, name: string) {
 type Part = ReturnType<typeof part>;
 
 /**
- * Runs the experiment and returns the published results that differ from ours by more than 4 standard deviations. For
- * the rows in `settles`, the limit is 2.
+ * Runs the experiment and returns the published results that it fails to reproduce. Rows in `settles` must fit their
+ * tolerance at 2 standard deviations; the others need only come within 4 standard deviations of it.
  */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
@@ -178,11 +178,14 @@ const FOLDER = new URL('scenarios/', import.meta.url);
 const scenarioOf = (file: string): Scenario =>
   valueOf(loadScenario(readFileSync(new URL(file, FOLDER), 'utf8')));
 
-/** Skipped below, because it matches no published table. wars.test.ts checks it against the WARS model. */
+/**
+ * The test below skips this scenario, which has no published results. wars.test.ts checks it against the WARS latency
+ * model instead.
+ */
 const WAN = 'pbs-wan-r1-w1.json';
 
 test.each(readdirSync(FOLDER).filter((file) => file !== WAN))(
-  'the scenario file %s equals the laboratory panel’s scenario of the same name',
+  'the scenario file %s equals the built-in experiment scenario of the same name',
   (file) => {
     const scenario = scenarioOf(file);
     const own = EXPERIMENTS.flatMap(({ scenarios }) => Object.values(scenarios));

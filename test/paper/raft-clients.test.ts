@@ -13,7 +13,7 @@ const island = [
   [2, 3, 4],
 ] as const;
 
-describe('ReadIndex (dissertation 6.4)', () => {
+describe('Raft’s ReadIndex algorithm (dissertation 6.4)', () => {
   test('step 1: a read waits until the leader has committed the no-op entry of its term', () => {
     const cluster = new Cluster({ size: 3, settings: { preVote: false } });
     cluster.timeout(0);
@@ -24,14 +24,14 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', seen: { data: 0 } }]);
   });
 
-  test('(2) the read index is the commit index at the start of the read', () => {
+  test('step 2: the read index is the commit index at the start of the read', () => {
     const cluster = elected({ size: 3 });
     cluster.perform(0, write(7));
     cluster.invoke(0, read);
     expect(cluster.state(0).role).toMatchObject({ reads: [{ readIndex: 2 }] });
   });
 
-  test('in step 3 of the algorithm, a read waits for a majority to acknowledge a heartbeat sent after the read began', () => {
+  test('step 3: a read waits for a majority to acknowledge a heartbeat sent after the read began', () => {
     const cluster = elected({ size: 5 });
     cluster.timeout(0, 'heartbeat');
     for (const to of [1, 2, 3, 4]) cluster.deliver(0, to);
@@ -44,7 +44,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', seen: { data: 0 } }]);
   });
 
-  test('step 4: a read is answered only after the log is applied up to the read index', () => {
+  test('step 4: the leader answers a read with the latest committed write', () => {
     const cluster = elected({ size: 3 });
     cluster.perform(0, write(7));
     const id = cluster.perform(1, read, 1);
@@ -53,7 +53,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     ]);
   });
 
-  test('a deposed leader does not answer from its own state', () => {
+  test('a deposed leader does not answer a read from its own state', () => {
     const cluster = elected({ size: 3 });
     cluster.cut([0], [1, 2]);
     cluster.now = 200_000;
@@ -125,7 +125,7 @@ describe('Raft client sessions, which deduplicate retries (§8, dissertation 6.3
   });
 });
 
-describe('Raft client requests without a reachable leader', () => {
+describe('Raft client requests during elections and partitions', () => {
   test('a replica in a leaderless minority refuses a request and reports that it can reach only 2 of 5 replicas', () => {
     const cluster = new Cluster({ size: 5, initial: { x: 500 } });
     cluster.elect(2);

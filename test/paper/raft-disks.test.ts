@@ -49,16 +49,16 @@ function slowDiskScenario(disks: number[], gap: number, timeline: Intervention[]
 
 const played = (scenario: Scenario): Simulation => simulated({ scenario, seed: 3 });
 
-test('a payment takes one disk write plus the network round trips', () => {
+test('under Raft, a payment’s latency is one disk write plus the network round trips', () => {
   const { latency } = played(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
   // Expect 25 ms for the disk write plus 4 ms per round trip: one trip from the leader's site, two from elsewhere.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });
 
-test('no acknowledged write is lost when all hosts crash, whatever the timing', () => {
-  // Only the second host has a fast disk. If the leader wrongly counted itself towards the majority before its own
-  // fsync, it would usually acknowledge a write that only that host had stored.
+test('under Raft, no acknowledged write is lost when all hosts crash, at each of 15 crash times', () => {
+  // Only the second host has a fast disk. A leader that wrongly counted itself towards the majority before its own
+  // fsync would usually acknowledge writes stored on the second host alone.
   let confirmed = 0;
   for (let at = 1500; at < 1600; at += 7) {
     const timeline = PLACES.flatMap((host, i) => outage(host, (at + 2 * i) * MS, (at + 300) * MS));

@@ -6,13 +6,13 @@ import { appendEntries, logOf } from './raft-logs.ts';
 const plain = { preVote: false, checkQuorum: false };
 const roles = (cluster: Cluster): string[] => cluster.seats.map(({ state }) => state!.role.kind);
 
-test('§5.1 a replica that sees a higher term adopts it and becomes a follower', () => {
+test('Raft §5.1 a replica that sees a higher term adopts it and becomes a follower', () => {
   const cluster = elected({ size: 3, settings: plain });
   cluster.inject(1, 0, { kind: 'request-vote-reply', term: 9, granted: false });
   expect(cluster.state(0)).toMatchObject({ term: 9, votedFor: null, role: { kind: 'follower' } });
 });
 
-test('§5.1 a request with a stale term is refused', () => {
+test('Raft §5.1 a request with a stale term is refused', () => {
   const cluster = elected({ size: 3, settings: plain });
   cluster.elect(1);
   const vote = { kind: 'request-vote', lastLogIndex: 99, lastLogTerm: 99 } as const;
@@ -27,7 +27,7 @@ test('§5.1 a request with a stale term is refused', () => {
   expect(cluster.take(0, 2).message).toMatchObject({ term: 9, granted: false });
 });
 
-test('§5.1 a vote survives a crash', () => {
+test('Raft §5.1 a vote survives a crash', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.deliver(0, 1);
@@ -38,7 +38,7 @@ test('§5.1 a vote survives a crash', () => {
   expect(cluster.take(1, 2).message).toMatchObject({ granted: false });
 });
 
-test('§5.1 a vote is sent only after it is on disk', () => {
+test('Raft §5.1 a vote is sent only after it is on disk', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.holdDisk(1);
   cluster.timeout(0);
@@ -48,7 +48,7 @@ test('§5.1 a vote is sent only after it is on disk', () => {
   expect(cluster.take(1, 0).message).toMatchObject({ granted: true });
 });
 
-test('§5.2 a replica starts as a follower and stays one as long as it hears from its leader', () => {
+test('Raft §5.2 a replica starts as a follower and stays one as long as it hears from its leader', () => {
   const cluster = new Cluster({ size: 3 });
   expect(roles(cluster)).toEqual(['follower', 'follower', 'follower']);
   cluster.elect(0);
@@ -58,7 +58,7 @@ test('§5.2 a replica starts as a follower and stays one as long as it hears fro
   expect(roles(cluster)).toEqual(['leader', 'follower', 'follower']);
 });
 
-test('§5.2 a candidate increments its term, votes for itself and requests votes from all peers', () => {
+test('Raft §5.2 a candidate increments its term, votes for itself and requests votes from all peers', () => {
   const cluster = new Cluster({ size: 5, settings: plain });
   cluster.timeout(0);
   expect(cluster.state(0)).toMatchObject({ term: 1, votedFor: 0, role: { kind: 'candidate' } });
@@ -67,7 +67,7 @@ test('§5.2 a candidate increments its term, votes for itself and requests votes
   );
 });
 
-test('§5.2 a candidate wins with the votes of a majority, and not before', () => {
+test('Raft §5.2 a candidate wins with the votes of a majority, and not before', () => {
   const cluster = new Cluster({ size: 5, settings: plain });
   cluster.timeout(0);
   cluster.exchange(0, 1);
@@ -76,7 +76,7 @@ test('§5.2 a candidate wins with the votes of a majority, and not before', () =
   expect(cluster.state(0).role.kind).toBe('leader');
 });
 
-test('§5.2 a duplicated vote counts once', () => {
+test('Raft §5.2 a duplicated vote counts once', () => {
   const cluster = new Cluster({ size: 5, settings: plain });
   cluster.timeout(0);
   for (let i = 0; i < 3; i++) {
@@ -85,7 +85,7 @@ test('§5.2 a duplicated vote counts once', () => {
   expect(cluster.state(0).role.kind).toBe('candidate');
 });
 
-test('§5.2 a replica votes for at most one candidate a term, first come first served', () => {
+test('Raft §5.2 a replica votes for at most one candidate a term, first come first served', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.timeout(2);
@@ -95,14 +95,14 @@ test('§5.2 a replica votes for at most one candidate a term, first come first s
   expect(cluster.take(1, 0).message).toMatchObject({ granted: false });
 });
 
-test('§5.2 a candidate steps down when it receives AppendEntries for its own term', () => {
+test('Raft §5.2 a candidate steps down when it receives AppendEntries for its own term', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.inject(1, 0, appendEntries(1));
   expect(cluster.state(0)).toMatchObject({ leader: 1, role: { kind: 'follower' } });
 });
 
-test('§5.2 a candidate refuses AppendEntries of a lower term and stays a candidate', () => {
+test('Raft §5.2 a candidate refuses AppendEntries of a lower term and stays a candidate', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.timeout(0);
@@ -110,7 +110,7 @@ test('§5.2 a candidate refuses AppendEntries of a lower term and stays a candid
   expect(cluster.state(0)).toMatchObject({ term: 2, leader: null, role: { kind: 'candidate' } });
 });
 
-test('§5.2 after a split vote a candidate times out and starts a new term', () => {
+test('Raft §5.2 after a split vote a candidate times out and starts a new term', () => {
   const cluster = new Cluster({ size: 4, settings: plain });
   cluster.timeout(0);
   cluster.timeout(1);
@@ -122,7 +122,7 @@ test('§5.2 after a split vote a candidate times out and starts a new term', () 
   expect(cluster.state(1).term).toBe(2);
 });
 
-test('§5.2 a new leader sends AppendEntries immediately', () => {
+test('Raft §5.2 a new leader sends AppendEntries immediately', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.exchange(0, 1);
@@ -137,7 +137,7 @@ test.each([
   ['the same last term and a shorter log', [1], [1, 1], false],
   ['an equal log', [1, 1], [1, 1], true],
 ])(
-  '§5.4.1 a vote is granted only if the candidate’s log is up to date (here the candidate has %s)',
+  'Raft §5.4.1 a vote is granted only if the candidate’s log is up to date (the candidate has %s)',
   (_, candidate, voter, granted) => {
     const journals = [logOf(3, candidate), logOf(3, voter)];
     const cluster = new Cluster({ size: 2, settings: plain, journals });
@@ -147,7 +147,7 @@ test.each([
   },
 );
 
-test('a candidate needs a majority of the members in its log, not just of the peers that it can reach', () => {
+test('a Raft candidate needs a majority of the members listed in its log, not just of the peers that it can reach', () => {
   const members = [0, 1, 2, 3, 4];
   const record: RaftRecord = {
     kind: 'entries',
@@ -165,7 +165,7 @@ test.each([
   [100_000, 300_000, [50_000, 200_000]],
   [150_000, 150_000, [1, 1]],
 ])(
-  'an election timer that starts with %i µs elapsed runs only for the remainder',
+  'a Raft election timer that is preset to %i µs elapsed runs only for the remainder',
   (elapsed, max, left) => {
     const past = { term: 2, log: [1, 2], elapsed };
     const cluster = new Cluster({ size: 3, settings: { electionTimeoutMax: max }, past });
@@ -176,7 +176,7 @@ test.each([
   },
 );
 
-test('dissertation 9.6 (PreVote): a partitioned replica does not raise its term', () => {
+test('Raft dissertation 9.6 (PreVote): a partitioned replica does not raise its term', () => {
   const cluster = elected({ size: 3 });
   cluster.cut([2], [0, 1]);
   for (let i = 0; i < 5; i++) cluster.timeout(2);
@@ -187,7 +187,7 @@ test('dissertation 9.6 (PreVote): a partitioned replica does not raise its term'
   expect(roles(cluster)).toEqual(['leader', 'follower', 'follower']);
 });
 
-test('dissertation 4.2.3: a follower with a live leader rejects pre-votes', () => {
+test('Raft dissertation 4.2.3: a follower with a live leader rejects pre-votes', () => {
   const cluster = elected({ size: 3 });
   cluster.timeout(1);
   cluster.deliver(1, 2);
@@ -198,7 +198,7 @@ test('dissertation 4.2.3: a follower with a live leader rejects pre-votes', () =
   expect(() => cluster.take(1, 2)).toThrow();
 });
 
-test('dissertation 4.2.3: a follower that no longer has a leader grants pre-votes', () => {
+test('Raft dissertation 4.2.3: a follower that no longer has a leader grants pre-votes', () => {
   const cluster = elected({ size: 3 });
   cluster.inject(2, 1, { kind: 'request-vote', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
   expect(cluster.take(1, 2).message).toMatchObject({ term: 5, granted: false });
@@ -209,7 +209,7 @@ test('dissertation 4.2.3: a follower that no longer has a leader grants pre-vote
   expect(cluster.take(1, 2).message).toMatchObject({ kind: 'pre-vote-reply', granted: true });
 });
 
-test('dissertation 9.6 (PreVote): a pre-vote granted for one term does not count in a later term', () => {
+test('Raft dissertation 9.6 (PreVote): a pre-vote granted for one term does not count in a later term', () => {
   const cluster = new Cluster({ size: 5 });
   cluster.timeout(0);
   for (const id of [1, 2]) cluster.deliver(0, id);
@@ -219,7 +219,7 @@ test('dissertation 9.6 (PreVote): a pre-vote granted for one term does not count
   expect(cluster.state(0)).toMatchObject({ term: 7, role: { kind: 'pre-candidate' } });
 });
 
-test('dissertation 9.6 (PreVote): granting a pre-vote changes neither the voter’s term nor its vote', () => {
+test('Raft dissertation 9.6 (PreVote): granting a pre-vote changes neither the voter’s term nor its vote', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.timeout(0);
   cluster.deliver(0, 1);
@@ -227,7 +227,7 @@ test('dissertation 9.6 (PreVote): granting a pre-vote changes neither the voter�
   expect(cluster.state(1)).toMatchObject({ term: 0, votedFor: null });
 });
 
-test('dissertation 6.2 (CheckQuorum): a leader without a majority for an election timeout steps down', () => {
+test('Raft dissertation 6.2 (CheckQuorum): a leader steps down after an election timeout without hearing from a majority', () => {
   const cluster = elected({ size: 5 });
   expect(cluster.seats[0]!.timers.get('election')?.[0]).toBeLessThanOrEqual(300_001);
   cluster.timeout(0);
@@ -235,7 +235,7 @@ test('dissertation 6.2 (CheckQuorum): a leader without a majority for an electio
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('dissertation 6.2 (CheckQuorum): the step-down timer counts from when the leader sent the last majority-acked heartbeat', () => {
+test('Raft dissertation 6.2 (CheckQuorum): the step-down timer starts when the last majority-acked heartbeat was sent', () => {
   const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');
@@ -245,7 +245,7 @@ test('dissertation 6.2 (CheckQuorum): the step-down timer counts from when the l
   expect(cluster.seats[0]!.timers.get('election')).toEqual([220_000, 220_000]);
 });
 
-test('dissertation 6.2: when CheckQuorum is disabled, the leader sets no step-down timer', () => {
+test('Raft dissertation 6.2: when CheckQuorum is disabled, the leader sets no step-down timer', () => {
   const cluster = elected({ size: 3, settings: plain });
   expect(cluster.seats[0]!.timers.has('election')).toBe(false);
 });

@@ -16,7 +16,7 @@ function logFrom(first: number, terms: readonly number[]): Log {
 }
 const termsOf = (log: Log): number[] => entriesFrom(log, log.first).map(({ term }) => term);
 
-test('appends to a log and to its clone do not affect each other', () => {
+test('appends to a Raft log and to its clone do not affect each other', () => {
   const log = logFrom(0, [0, 1]);
   const other = cloneLog(log);
   appendEntry(log, { term: 2, kind: 'no-op' });
@@ -28,7 +28,7 @@ test('appends to a log and to its clone do not affect each other', () => {
   ]);
 });
 
-test.each([0, 5])('truncated entries stay removed after an append (first index %i)', (first) => {
+test.each([0, 5])('an append restores no truncated Raft log entry (first index %i)', (first) => {
   const log = logFrom(first, [1, 1, 2, 2]);
   truncateFrom(log, first + 2);
   appendEntry(log, { term: 3, kind: 'no-op' });

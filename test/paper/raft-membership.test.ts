@@ -13,7 +13,7 @@ function three(settings: RaftSettings = {}): Cluster {
   return elected({ size: 5, settings: { voters: [0, 1, 2], ...settings } });
 }
 
-describe('joint consensus (§6)', () => {
+describe('Raft membership changes by joint consensus (§6)', () => {
   test('a configuration takes effect when appended, before it commits', () => {
     const cluster = three();
     cluster.cut([0, 3], [1, 2, 4]);
@@ -26,11 +26,11 @@ describe('joint consensus (§6)', () => {
   });
 
   test.each([
-    ['a majority of the new group alone', [0, 3, 4], false],
-    ['a majority of the old group alone', [0, 1], false],
-    ['majorities of both', [0, 1, 3], true],
+    ['a majority of only the new configuration', [0, 3, 4], false],
+    ['a majority of only the old configuration', [0, 1], false],
+    ['majorities of both configurations', [0, 1, 3], true],
   ])(
-    'when the leader reaches %s (replicas %s), its ability to commit and be re-elected is %s',
+    'a leader that reaches %s (replicas %s) can commit and be re-elected: %s',
     (_, reached, decides) => {
       const cluster = three();
       cluster.cut(
@@ -63,7 +63,7 @@ describe('joint consensus (§6)', () => {
   });
 });
 
-describe('single-server membership changes (dissertation 4.1)', () => {
+describe('Raft single-server membership changes (dissertation 4.1)', () => {
   const single = { membership: 'single-server' } as const;
 
   test('each change commits before the next starts', () => {
@@ -83,7 +83,7 @@ describe('single-server membership changes (dissertation 4.1)', () => {
     expect(groups(cluster, 1)).toEqual([[0, 1, 2]]);
   });
 
-  test('a new leader changes membership only after committing an entry of its own term (fixes the bug reported in 2015)', () => {
+  test('a new leader changes membership only after committing an entry of its own term', () => {
     const cluster = three({ ...single, preVote: false });
     cluster.crash(0);
     cluster.configure(ALL);
@@ -96,7 +96,7 @@ describe('single-server membership changes (dissertation 4.1)', () => {
   });
 });
 
-test('when a new leader missed the latest membership change request, it does not revert that change', () => {
+test('a new leader does not revert a membership change whose request it missed', () => {
   const cluster = three();
   cluster.configure([0, 1], [1, 2]);
   cluster.configure(ALL, [0]);
@@ -108,14 +108,14 @@ test('when a new leader missed the latest membership change request, it does not
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a stale leader keeps a membership request that seems to change nothing, and applies it once re-elected', () => {
+test('a membership request that looks like a no-op to a stale leader is still applied after that leader is re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // a membership change that a stale leader sees as a no-op is still applied after its re-election
+  // Replica 0, the stale leader, missed the membership change above, so this request looks like a no-op to it.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);
@@ -125,7 +125,7 @@ test('a stale leader keeps a membership request that seems to change nothing, an
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
 });
 
-test('dissertation 4.2.1: a replica becomes a voter only after catching up on the log', () => {
+test('Raft dissertation 4.2.1: a replica becomes a voter only after catching up on the log', () => {
   const cluster = three();
   cluster.cut([0, 1, 2], [3, 4]);
   for (let i = 0; i < 70; i++) cluster.invoke(0, write(i));
@@ -137,12 +137,13 @@ test('dissertation 4.2.1: a replica becomes a voter only after catching up on th
   expect(groups(cluster, 0)).toEqual([ALL]);
 });
 
-test('dissertation 4.2.2: a leader commits its own removal without counting itself, then steps down', () => {
+test('Raft dissertation 4.2.2: a leader commits its own removal without counting itself, then steps down', () => {
   const cluster = three();
   cluster.configure([1, 2]);
   for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // Replica 1 gets the entry that removes the leader, but that does not commit it: the leader does not count itself.
+  // Replica 1 stores the entry that removes the leader. The entry stays uncommitted, because the leader's own copy does
+  // not count.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');
@@ -156,7 +157,7 @@ test('dissertation 4.2.2: a leader commits its own removal without counting itse
   expect(cluster.value(0)).toBe(7);
 });
 
-test('a non-voter does not start an election', () => {
+test('a non-voting Raft replica does not start an election', () => {
   const cluster = new Cluster({ size: 3, settings: { voters: [0, 1] } });
   cluster.timeout(2);
   expect(cluster.state(2).role.kind).toBe('follower');
@@ -173,7 +174,7 @@ test.each([1, 2])(
   },
 );
 
-test('dissertation 4.1: truncating a configuration entry restores the previous configuration', () => {
+test('Raft dissertation 4.1: truncating a configuration entry restores the previous configuration', () => {
   const cluster = three({ preVote: false });
   cluster.cut([0, 3], [1, 2, 4]);
   cluster.configure(ALL, [0]);
@@ -185,7 +186,7 @@ test('dissertation 4.1: truncating a configuration entry restores the previous c
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
 });
 
-test('the membership configuration survives a snapshot and a crash', () => {
+test('Raft’s membership configuration survives a snapshot and a crash', () => {
   const cluster = three({ snapshotAfter: 2 });
   cluster.configure([0, 1]);
   cluster.stabilize();

@@ -25,8 +25,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Figure 8 of the Raft paper. A message holds at most 64 entries, so 64 of the 65 old-term entries are replicated
-  // before the new leader's no-op.
+  // To reproduce Figure 8 of the Raft paper, old-term entries must reach followers without the new leader's no-op. So
+  // use 65 of them: one more than fits in a message.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {
@@ -186,8 +186,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
     },
     run: (cluster) => {
       cluster.elect(0);
-      // In 260 ms, the leader's slow clock counts 208 ms and the others count 312 ms, so they elect a new leader while
-      // its lease still holds.
+      // The followers elect a new leader while the old leader still trusts its lease: in 260 ms, their clocks advance
+      // 312 ms and the old leader's only 208 ms.
       cluster.clocks.push(0.8, 1.2, 1.2);
       cluster.cut([0], [1, 2]);
       cluster.now = 260_000;

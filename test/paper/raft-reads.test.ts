@@ -7,7 +7,7 @@ import { read, write } from './raft-logs.ts';
 const answers = (cluster: Cluster, id: number): Reply[] =>
   cluster.replies.filter((reply) => reply.id === id).map(({ reply }) => reply);
 
-test('dissertation 6.4: a heartbeat round confirms only the reads that arrived before it', () => {
+test('Raft dissertation 6.4: a heartbeat round confirms only the reads that arrived before it', () => {
   const cluster = elected({ size: 3 });
   cluster.now = 10_000;
   const earlier = cluster.invoke(0, read);
@@ -22,7 +22,7 @@ test('dissertation 6.4: a heartbeat round confirms only the reads that arrived b
   expect(answers(cluster, later)).toMatchObject([{ outcome: 'ok' }]);
 });
 
-describe('leases (6.4.1)', () => {
+describe('Raft leader leases (dissertation 6.4.1)', () => {
   const lease = { reads: 'lease' } as const;
 
   test('a lease lasts the minimum election timeout, reduced for worst-case clock drift', () => {
@@ -56,13 +56,13 @@ describe('leases (6.4.1)', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok' }]);
   });
 
-  test.each(['lives on', 'crashes and comes back'])(
+  test.each(['stays up', 'restarts'])(
     'when a follower has acknowledged the leader and then %s, it grants no vote until the lease expires',
     (how) => {
       const cluster = elected({ size: 3, settings: { ...lease, preVote: false } });
       cluster.cut([0], [1, 2]);
       cluster.now = 100_000;
-      if (how !== 'lives on') cluster.reboot(2);
+      if (how !== 'stays up') cluster.reboot(2);
       cluster.timeout(1);
       cluster.stabilize();
       expect(cluster.state(1).role.kind).toBe('candidate');

@@ -62,7 +62,7 @@ test('dissertation 10.2.1: the leader counts toward the majority only once the e
   expect(cluster.value(1)).toBe(7);
 });
 
-test('dissertation 10.2.1: an entry commits once a majority of replicas has it on disk, even if the leader is not among them', () => {
+test('dissertation 10.2.1: an entry commits once a majority has it on disk, even if the leader does not', () => {
   const cluster = elected({ size: 3 });
   cluster.holdDisk(0);
   const id = cluster.perform(0, write(7));
@@ -120,7 +120,7 @@ test('§5.3 a follower rejects entries whose previous index and term do not matc
   expect(terms(cluster, 1)).toEqual([1, 1]);
 });
 
-test('§5.3 an entry that conflicts is deleted with all that follow it', () => {
+test('§5.3 a follower deletes an entry that conflicts with the leader’s, and all that follow it', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 2, 2, 2])] });
   const entries = [noop(3)];
   cluster.inject(0, 1, appendEntries(3, { prevLogIndex: 1, prevLogTerm: 1, entries }));
@@ -169,7 +169,7 @@ test.each([
   ['d', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7]],
   ['e', [1, 1, 1, 4, 4, 4, 4]],
   ['f', [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]],
-])('Figure 7 (%s): a new leader makes the follower agree with its log', (_, follower) => {
+])('Raft Figure 7 (%s): a new leader makes the follower’s log match its own', (_, follower) => {
   const leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
   const journals = [logOf(7, leader, 3), logOf(7, leader, 3), logOf(7, follower, 3)];
   const cluster = elected({ size: 3, settings: plain, journals });

@@ -101,7 +101,7 @@ test('Figure 13, step 6: a follower keeps its log if the log contains the snapsh
   expect(cluster.state(1)).toMatchObject({ commitIndex: 2, lastApplied: 2 });
 });
 
-test('Figure 13 (7, 8) a log that conflicts with the snapshot is replaced by it', () => {
+test('Figure 13, steps 7 and 8: a snapshot replaces a follower’s log that conflicts with it', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 1, 1, 1])] });
   cluster.inject(0, 1, snapshotOf(2, 2));
   expect(retained(cluster, 1)).toEqual([2, [2]]);
@@ -131,7 +131,7 @@ test('a delayed AppendEntries for compacted entries succeeds and truncates nothi
   expect(cluster.take(1, 0).message).toMatchObject({ refused: null, index: 2 });
 });
 
-test('dissertation 6.3: sessions are part of the snapshot, so a retry is not applied again', () => {
+test('dissertation 6.3: client sessions are part of the snapshot, so a retry is not applied again', () => {
   const cluster = elected({ size: 3, initial: { x: 500 }, settings: { snapshotAfter: 2 } });
   cluster.cut([0, 1], [2]);
   cluster.perform(0, pay, 7, 0);

@@ -90,7 +90,7 @@ test.each([
   [0.1, 0.0523],
   [0.2, 0.1808],
 ])(
-  'split vote rate matches the published figure (latency %f, timeouts in [1, 2], 4 of 5 servers up) @prove',
+  'split vote rate matches the published figure (latency %f s, timeouts of 1 to 2 s, 4 of 5 servers up) @prove',
   (latency, published) => {
     const runs = 2000 * SCALE;
     const settings = { electionTimeoutMin: 1000 * MS, electionTimeoutMax: 2000 * MS };

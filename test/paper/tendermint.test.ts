@@ -1,4 +1,6 @@
-/** Tests one of four replicas against Algorithm 1 of "The latest gossip on BFT consensus" (Tendermint). */
+/**
+ * Tests a single Tendermint replica, in a cluster of four, against Algorithm 1 of "The latest gossip on BFT consensus".
+ */
 import { expect, test } from 'vitest';
 import { operationId } from '../../src/engine/model.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
@@ -117,7 +119,7 @@ test('Algorithm 1, lines 22, 36, 49: each step needs 2f + 1 votes, and the clien
   expect(one.state()).toMatchObject({ block: A, locked: null, valid: null, log: [] });
 });
 
-test('Algorithm 1, line 22: a proposal from the wrong proposer is ignored, and a second proposal in a round gets no vote', () => {
+test('Algorithm 1, line 22: a replica prevotes only for the first proposal from the round’s proposer', () => {
   const one = replica();
   one.proposal(0, B, -1, { by: 1 });
   expect(one.cast()).toEqual([]);
@@ -138,10 +140,10 @@ test('Algorithm 1, line 23: a block that repeats an already decided request is i
 });
 
 test.each([
-  ['the locked block', A, 'prevote 1 1'],
-  ['nil in place of another block', B, 'prevote 1 nil'],
+  ['prevotes for it when it is proposed again', A, 'prevote 1 1'],
+  ['prevotes nil when another block is proposed', B, 'prevote 1 nil'],
 ])(
-  'Algorithm 1, line 23: even after a restart, a replica that is locked on a block prevotes for %s',
+  'Algorithm 1, line 23: even after a restart, a replica locked on a block %s',
   (_, proposed, vote) => {
     for (const restarts of [false, true]) {
       const one = replica().lockA();
@@ -153,7 +155,7 @@ test.each([
   },
 );
 
-test('Algorithm 1, line 28: a locked replica prevotes for another block only after seeing 2f + 1 prevotes for it from a later round', () => {
+test('Algorithm 1, line 28: a locked replica prevotes for another block only if it got 2f + 1 prevotes after the locked round', () => {
   const one = replica().lockA();
   one.proposal(2, B, 1);
   one.votes('prevote', 2, B, [0]);
@@ -239,7 +241,7 @@ test('a restarted replica does not vote again in the same step', () => {
   expect(one.cast()).toEqual(['prevote 0 1']);
 });
 
-test('a Byzantine replica proposes two blocks, and tells each peer that it votes for the same block as that peer', () => {
+test('a Byzantine replica proposes two blocks and echoes each peer’s own vote back to that peer', () => {
   const one = replica(0, [0]);
   one.step({ kind: 'invoke', request: payment(1) });
   one.votes('prevote', 0, A, [1]);
@@ -256,8 +258,8 @@ test('a Byzantine replica proposes two blocks, and tells each peer that it votes
 
 test.each([
   ['lists a payment twice', block(1, { requests: [payment(1), payment(1)] })],
-  ['names another height', block(1, { height: 2 })],
-  ['has another parent', block(1, { parent: 5 })],
+  ['has the wrong height', block(1, { height: 2 })],
+  ['has the wrong parent', block(1, { parent: 5 })],
 ])(
   'Algorithm 1, lines 23, 49: a block that %s gets a nil prevote and is never decided',
   (_, invalid) => {

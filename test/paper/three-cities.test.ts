@@ -130,7 +130,7 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
   return { check: everywhere(true), payment: everywhere(false) };
 }
 
-/** Asserts that the times match within `tolerance` ms. The default is 0.2, as a round trip inside a city takes 0.1 ms. */
+/** Asserts that the times match within `tolerance` ms. The default allows for a 0.1 ms round trip in a city. */
 function expectTimes(found: Times, calculated: Times, tolerance = 0.2): void {
   const close = found.every((time, city) => {
     const expected = calculated[city]!;
@@ -138,25 +138,25 @@ function expectTimes(found: Times, calculated: Times, tolerance = 0.2): void {
       ? time === expected
       : Math.abs(time - expected) <= tolerance;
   });
-  expect(close, `measured ${found.join(' / ')}, counted ${calculated.join(' / ')}`).toBe(true);
+  expect(close, `measured ${found.join(' / ')}, calculated ${calculated.join(' / ')}`).toBe(true);
 }
 
 const AT_HOME: Times = [0, 0, 0];
 
 test.each<[string, Partial<ServiceSettings>, Times, Times]>([
-  ['ONE', levels('ONE'), AT_HOME, AT_HOME],
-  ['TWO', levels('TWO'), AT_HOME, AT_HOME],
-  ['THREE', levels('THREE'), AT_HOME, AT_HOME],
-  ['LOCAL_ONE', levels('LOCAL_ONE'), AT_HOME, AT_HOME],
-  ['LOCAL_QUORUM', levels('LOCAL_QUORUM'), AT_HOME, AT_HOME],
-  ['QUORUM', levels('QUORUM'), [25, 30, 25], [50, 60, 50]],
+  ['consistency level ONE', levels('ONE'), AT_HOME, AT_HOME],
+  ['consistency level TWO', levels('TWO'), AT_HOME, AT_HOME],
+  ['consistency level THREE', levels('THREE'), AT_HOME, AT_HOME],
+  ['consistency level LOCAL_ONE', levels('LOCAL_ONE'), AT_HOME, AT_HOME],
+  ['consistency level LOCAL_QUORUM', levels('LOCAL_QUORUM'), AT_HOME, AT_HOME],
+  ['consistency level QUORUM', levels('QUORUM'), [25, 30, 25], [50, 60, 50]],
   ['EACH_QUORUM writes', levels('LOCAL_QUORUM', 'EACH_QUORUM'), AT_HOME, [30, 40, 40]],
-  ['ALL', levels('ALL'), [30, 40, 40], [60, 80, 80]],
+  ['consistency level ALL', levels('ALL'), [30, 40, 40], [60, 80, 80]],
   ['Raft led from Mumbai', ledFrom('mumbai'), [25, 55, 50], [25, 55, 50]],
   ['Raft led from Delhi', ledFrom('delhi'), [60, 30, 70], [60, 30, 70]],
   ['Raft led from Bengaluru', ledFrom('bengaluru'), [50, 65, 25], [50, 65, 25]],
 ])(
-  'without faults, the simulated latencies of %s match the values calculated from the round-trip times',
+  'without faults, the simulated latencies with %s match those calculated from the round trips between cities',
   (_, service, check, payment) => {
     const found = measured(service);
     expectTimes(found.check, check);
@@ -164,7 +164,7 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   },
 );
 
-test('a SERIAL payment takes four QUORUM round trips, a SERIAL read takes three, and LOCAL_SERIAL stays within one city @prove', () => {
+test('a SERIAL (Paxos) write takes four quorum round trips and a read three, while LOCAL_SERIAL stays in one city @prove', () => {
   const serial = measured(levels('SERIAL'));
   expectTimes(serial.payment, [100, 120, 100], 0.5);
   expectTimes(serial.check, [75, 90, 75], 0.5);
@@ -172,9 +172,9 @@ test('a SERIAL payment takes four QUORUM round trips, a SERIAL read takes three,
 });
 
 const FAILURES = {
-  'Mumbai off': off('mumbai'),
-  'Delhi off': off('delhi'),
-  'Bengaluru off': off('bengaluru'),
+  'Mumbai alone': off('mumbai'),
+  'Delhi alone': off('delhi'),
+  'Bengaluru alone': off('bengaluru'),
   'Mumbai and Delhi apart': apart('mumbai', 'delhi'),
   'Mumbai and Bengaluru apart': apart('mumbai', 'bengaluru'),
   'Delhi and Bengaluru apart': apart('delhi', 'bengaluru'),
@@ -182,28 +182,28 @@ const FAILURES = {
 type Failure = keyof typeof FAILURES;
 
 const QUORUM: Record<Failure, Times> = {
-  'Mumbai off': [null, 40, 40],
-  'Delhi off': [25, null, 25],
-  'Bengaluru off': [30, 30, null],
+  'Mumbai alone': [null, 40, 40],
+  'Delhi alone': [25, null, 25],
+  'Bengaluru alone': [30, 30, null],
   'Mumbai and Delhi apart': [25, 40, 25],
   'Mumbai and Bengaluru apart': [30, 30, 40],
   'Delhi and Bengaluru apart': [25, 30, 25],
 };
 const EVERYWHERE: Record<Failure, Times> = {
-  'Mumbai off': [null, null, null],
-  'Delhi off': [null, null, null],
-  'Bengaluru off': [null, null, null],
+  'Mumbai alone': [null, null, null],
+  'Delhi alone': [null, null, null],
+  'Bengaluru alone': [null, null, null],
   'Mumbai and Delhi apart': [null, null, 40],
   'Mumbai and Bengaluru apart': [null, 40, null],
   'Delhi and Bengaluru apart': [30, null, null],
 };
 /**
  * Raft's expected latency for each failure, in ms, in Mumbai, Delhi and Bengaluru (null if no request succeeds).
- * 'Mumbai off' is omitted, because either remaining city may become the leader.
+ * 'Mumbai alone' is omitted, because either remaining city may become the leader.
  */
-const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
-  'Delhi off': [25, null, 50],
-  'Bengaluru off': [30, 60, null],
+const RAFT: Record<Exclude<Failure, 'Mumbai alone'>, Times> = {
+  'Delhi alone': [25, null, 50],
+  'Bengaluru alone': [30, 60, null],
   'Mumbai and Delhi apart': [25, null, 50],
   'Mumbai and Bengaluru apart': [30, 60, null],
   'Delhi and Bengaluru apart': [25, 55, 50],
@@ -212,7 +212,7 @@ const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
 const failures = Object.keys(FAILURES) as Failure[];
 
 test.each(failures)(
-  'each consistency level’s measured latencies match the calculated ones under the failure “%s” @prove',
+  'each consistency level’s measured latencies match the calculated ones under the network partition “%s” @prove',
   (failure) => {
     const faults = FAILURES[failure];
     for (const level of ['ONE', 'TWO', 'THREE', 'LOCAL_ONE', 'LOCAL_QUORUM'] as const) {
@@ -226,11 +226,11 @@ test.each(failures)(
 );
 
 test.each(failures)(
-  'in the failure case “%s”, Raft with its leader in Mumbai has the calculated latencies',
+  'under the network partition “%s”, Raft with its initial leader in Mumbai has the calculated latencies',
   (failure) => {
     const { check, payment } = measured(ledFrom('mumbai'), FAILURES[failure]);
     const calculated =
-      failure !== 'Mumbai off' ? RAFT[failure] : check[1]! < 60 ? [null, 40, 80] : [null, 80, 40];
+      failure !== 'Mumbai alone' ? RAFT[failure] : check[1]! < 60 ? [null, 40, 80] : [null, 80, 40];
     expectTimes(check, calculated as Times);
     expectTimes(payment, calculated as Times);
   },

@@ -156,7 +156,7 @@ test('if the staleness model’s write-ack and read-response delays are swapped,
 
 const file = new URL('scenarios/pbs-wan-r1-w1.json', import.meta.url);
 
-test('the engine matches the WARS model across three datacentres 75 ms apart @prove', () => {
+test('the simulator matches the WARS model of quorum staleness across three datacentres 75 ms apart @prove', () => {
   const scenario = loadScenario(readFileSync(file, 'utf8'));
   if (!scenario.ok) throw new Error(`${scenario.problem.kind} at ${scenario.problem.path}`);
   const { latency, classes } = scenario.value.fibres[0]!;
@@ -166,8 +166,8 @@ test('the engine matches the WARS model across three datacentres 75 ms apart @pr
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Delay of a read request to replica `to`. A call with `to === 0` marks a new trial, so move the reader to the next
-    // datacentre.
+    // Delay of a read request to replica `to`. The reader moves to the next datacentre once per trial, on the request
+    // to replica 0.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);
@@ -178,7 +178,7 @@ test('the engine matches the WARS model across three datacentres 75 ms apart @pr
   expect(differing(scenario.value, rowsOf(predicted, [0]))).toEqual([]);
 });
 
-test('the CLI reports the same freshness and latency as the laboratory panel for the same run', () => {
+test('the CLI and `runExperiment` report the same share of fresh reads and the same write latency for one run', () => {
   const scenario = quorumSystem({
     name: 'told',
     copies: 3,

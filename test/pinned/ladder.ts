@@ -25,17 +25,17 @@ const all = (kind: 'crash' | 'restart', at: number): Intervention[] =>
 
 export const PINNED_RUNS: readonly (Pinned & { readonly run: Run })[] = [
   {
-    what: 'right, or nothing: the island city is cut off, and the smaller side refuses',
+    what: 'CP mode under a partition',
     broken: [],
     run: run({ scenario: 'mumbai-island-cut', mode: 'cp' }),
   },
   {
-    what: 'always an answer: both sides pay from the same wallets',
+    what: 'AP mode, both sides of a partition write the same keys',
     broken: ['linearizable', 'sequential'],
     run: run({ scenario: 'mumbai-island-cut', seed: 2 }),
   },
   {
-    what: 'the cables are whole again, and the copies never talk about what they missed',
+    what: 'AP mode, a partition heals but replica repair is off',
     broken: ['linearizable', 'strong-eventual', 'eventual'],
     run: run({
       scenario: 'mumbai',
@@ -55,7 +55,7 @@ export const PINNED_RUNS: readonly (Pinned & { readonly run: Run })[] = [
     }),
   },
   {
-    what: 'the power fails before the disks have a confirmed payment; all copies agree without it',
+    what: 'AP mode, all replicas crash before an acknowledged write is on disk',
     broken: [
       'linearizable',
       'sequential',
@@ -83,13 +83,13 @@ export const PINNED_RUNS: readonly (Pinned & { readonly run: Run })[] = [
 
 const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[] = [
   [
-    'one sees the old value after the new one was confirmed to another',
+    'a client misses another client’s acknowledged write',
     ['linearizable'],
     `A w x 1
      B r x 0`,
   ],
   [
-    'two write, and neither sees the other’s',
+    'two clients each miss the other’s write',
     ['linearizable', 'sequential'],
     `A w x 1
      B w y 1
@@ -97,7 +97,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      B r x 0`,
   ],
   [
-    'two see two writes in opposite orders',
+    'two clients read two writes in opposite orders',
     ['linearizable', 'sequential', 'causal-convergence'],
     `A w x 1
      B w x 2
@@ -107,7 +107,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      D r x 1`,
   ],
   [
-    'one cannot decide between two writes',
+    'a client’s reads alternate between two writes',
     ['linearizable', 'sequential', 'causal', 'causal-convergence', 'pram'],
     `A w x 1
      B w x 2
@@ -116,7 +116,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      C r x 1`,
   ],
   [
-    'each of two sees the other’s write in place of his own',
+    'two clients write one key, and each reads the other’s value',
     ['linearizable', 'sequential', 'causal-convergence', 'read-atomic'],
     `A w x 1
      B w x 2
@@ -124,7 +124,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      B r x 1`,
   ],
   [
-    'one sees an answer, and then not the question',
+    'a client reads a write but misses its causal dependency',
     [
       'linearizable',
       'sequential',
@@ -140,7 +140,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      C r x 0`,
   ],
   [
-    'one no longer sees what he saw',
+    'a client reads a new value, then the old one',
     [
       'linearizable',
       'sequential',
@@ -155,7 +155,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      B r x 0`,
   ],
   [
-    'one no longer sees what he wrote',
+    'a client misses its own write',
     [
       'linearizable',
       'sequential',
@@ -170,7 +170,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      A r x 0`,
   ],
   [
-    'one sees another’s second write, and not the first',
+    'a client reads another client’s second write but not its first',
     [
       'linearizable',
       'sequential',
@@ -186,7 +186,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
      B r x 0`,
   ],
   [
-    'one sees what nobody ever wrote',
+    'a client reads a value that was never written',
     [
       'linearizable',
       'sequential',
@@ -200,7 +200,7 @@ const LITMUS: readonly (readonly [string, readonly ConsistencyModel[], string])[
     'A r x 7',
   ],
   [
-    'one is eleven writes behind',
+    'a read is eleven writes out of date',
     ['linearizable', 'bounded-staleness'],
     `${Array.from({ length: 11 }, (_, i) => `A w x ${i + 1}`).join('\n')}
      B r x 0`,

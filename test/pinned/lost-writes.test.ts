@@ -16,7 +16,7 @@ function lost(run: Pick<Run, 'scenario' | 'mode' | 'interventions'>) {
   return { ...counts, sum: found.reduce((sum, { at, version }) => sum + at + version, 0) };
 }
 
-test('when a replica stays down for longer than the hint window, the lost writes match a saved baseline', () => {
+test('when a replica stays down for longer than the hinted handoff window, the lost writes match a saved baseline', () => {
   const host = 'vashi';
   const interventions = [
     { kind: 'crash', at: 12_000_000, host },

@@ -34,7 +34,7 @@ function outcomes({ history, scenario }: Simulation): unknown[][] {
 
 const setting = (path: string, value: string): Run['settings'] => [{ path, value }];
 
-describe.each(['half-done-write', 'unknown-write-surfaces'])('the saved quorum run %s', (name) => {
+describe.each(['half-done-write', 'unknown-write-surfaces'])('the saved run %s.json', (name) => {
   const run = saved(name);
 
   test('uses strict quorums with R + W > N', () => {
@@ -50,7 +50,7 @@ describe.each(['half-done-write', 'unknown-write-surfaces'])('the saved quorum r
     expect(violations.map(({ kind }) => kind)).toEqual(['backwards']);
   });
 
-  test('the same run becomes linearizable if read repair is blocking, or if the mode is CP (Raft)', () => {
+  test('becomes linearizable if read repair is blocking, or if the mode is CP (Raft)', () => {
     const repaired = { ...run, settings: setting('services.main.readRepair', 'blocking') };
     expect(simulated(repaired).measures().verdict).toBe('ok');
     const agreed = { ...run, settings: setting('services.main.mode', 'cp') };
@@ -87,7 +87,7 @@ test('to readers, a write that timed out is first invisible, then visible, then 
 describe('the text that explains a linearizability violation', () => {
   const explanationOf = (name: string) => violationProofs(simulated(saved(name)))[0];
 
-  test('the explanation names the client that read the new balance and the one that later read the old balance', () => {
+  test('names the client that read the new balance and the one that later read the old balance', () => {
     expect(explanationOf('half-done-write')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
       cause: 'Replication lag, not a partition: the message about Meera’s ₹100 had not yet reached the replica in BKC, which answered BKC’s till without it.',

@@ -48,7 +48,7 @@ test('swapping the two version vectors passed to `compare` mirrors its result', 
   });
 });
 
-test('an advanced version vector is after the original, and concurrent with a copy advanced by another replica', () => {
+test('incrementing a version vector gives a later one, and increments by two different replicas are concurrent', () => {
   forAll(vector, fc.nat(3), (from, replica) => {
     const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
     expect(compare(next, from)).toBe('after');

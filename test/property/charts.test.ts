@@ -38,7 +38,7 @@ test('a chart covers all elapsed time with at most 60 columns, each a power of t
 });
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  '%s: chart data matches a recount of the run @prove',
+  'in %s mode, the chart data matches values recomputed from the run @prove',
   (mode) => {
     const simulation = createSimulation(crowd(mode));
     for (const now of [0.4, 7.3, 19.9, 34, 61.7, 75].map((seconds) => seconds * SECOND)) {
@@ -82,7 +82,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const total = (rates: readonly (number | null)[]): number =>
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
       const { messages } = until;
-      // Only complete columns are summed. Until there is one, expect 0, even if messages were sent at time 0.
+      // The sums cover only the chart's completed columns. Until the first column is complete, they are 0, even if
+      // messages were sent at time 0.
       expect([total(sent), total(died)]).toEqual(
         whole === 0 ? [0, 0] : [messages.sent, messages.lost],
       );
@@ -98,7 +99,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('the chart shades a fault’s interval exactly while a fault of that kind is active @prove', () => {
+test('a chart’s shaded band for a kind of fault stays open exactly while such a fault is active @prove', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const host = fc.constantFrom(...hosts);
   const act: fc.Arbitrary<Intervention> = fc.oneof(
@@ -137,7 +138,7 @@ test('the chart shades a fault’s interval exactly while a fault of that kind i
   });
 });
 
-test('in a chart, a host’s “paused” band ends when the host crashes, and its clock skew band ends when the clock is reset', () => {
+test('a chart’s shading for a pause ends when the host crashes, and for clock skew when the clock is reset', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,
@@ -161,7 +162,7 @@ test('in a chart, a host’s “paused” band ends when the host crashes, and i
   ]);
 });
 
-test('ticks and bars stay within the plot, and labels do not overlap', () => {
+test('a chart’s ticks and bars stay within the plot, and labels do not overlap', () => {
   forAll(
     fc.integer({ min: 300, max: 1400 }),
     fc.nat(200 * SECOND),

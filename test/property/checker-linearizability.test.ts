@@ -18,7 +18,7 @@ test.each([
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
 ])(
-  'with the history settings %o, the checker flags the same first non-linearizable prefix as the oracle @prove',
+  'in random histories with %o (lies: percent of random replies), the checker flags the same event as the oracle @prove',
   (shape) => {
     forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
       const events = historyFrom(ns, shape);
@@ -33,7 +33,7 @@ test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
 ])(
-  'in random histories with %o, the operations reported as a violation’s witness are non-linearizable on their own',
+  'in random histories with %o (lies: percent of random replies), a violation’s witness is itself non-linearizable',
   (shape) => {
     let found = 0;
     forAll(3000, numbers, (ns) => {
@@ -135,7 +135,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   const told = new CheckerDriver();
   expect(told.run(1, 'update', 0)).toBeUndefined();
   expect(told.run(2, 'update', 0)).toBe('fork');
-  // Two updates read the same version (a fork). The next read decides which result the register holds.
+  // After the fork, either update's value may be current. The next read settles which one.
   expect(told.run(3, 'read', 2)).toBeUndefined();
   expect(told.run(4, 'update', 2)).toBeUndefined();
   expect(told.run(5, 'read', 4)).toBeUndefined();
@@ -153,7 +153,7 @@ test('after a violation, an operation that was already pending does not determin
   expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
   expect(told.run(3, 'read', 2)).toBeUndefined();
-  // Update 11 began before the violation, so it must not decide which conflicting version is current.
+  // Update 11 began before updates 1 and 2 conflicted, so it must not decide which of their versions is current.
   expect(told.ok(11, 'update', 1)).toBeUndefined();
   expect(told.run(4, 'read', 11)).toBeUndefined();
   expect(told.run(5, 'read', 2)).toBe('stale');
@@ -164,7 +164,7 @@ test('when a version was overwritten so long ago that the checker has discarded 
   // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // After a violation, the current value is unknown. The next read (8) establishes it, so a read of 9 then fails.
+  // After a violation the current value is unknown. The next read fixes it at 8, so a later read of 9 fails.
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -179,7 +179,7 @@ test.each([5, 200, 500])(
   },
 );
 
-test('a witness includes every update in the chain between the conflicting versions', () => {
+test('a violation’s witness includes every update in the chain between the conflicting versions', () => {
   const told = new CheckerDriver();
   for (const id of [2, 3, 9]) told.invoke(id, 'update');
   told.run(1, 'update', 0);
@@ -193,17 +193,17 @@ test('a witness includes every update in the chain between the conflicting versi
 });
 
 test.each([
-  ['read', true, [1, 2, 3]],
-  ['followed', false, [1, 3, 4]],
+  ['a read of', true, [1, 2, 3]],
+  ['an update based on', false, [1, 3, 4]],
 ])(
-  'when two updates start from the same discarded version, the proof cites the operation that %s the first update',
+  'if two updates fork from a version that the checker has discarded, the witness includes %s the first one',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);
     if (read) told.run(2, 'read', 1);
     told.run(4, 'update', 1);
     told.invoke(3, 'update');
-    // This read makes the checker discard version 0, which the pending update then reports having read.
+    // This read makes the checker discard version 0. The pending update then claims to have read version 0.
     told.run(5, 'read', 4);
     expect(told.ok(3, 'update', 0)).toBe('fork');
     expect(told.last!.operations).toEqual(proof);

@@ -5,7 +5,10 @@ interface Operation {
   readonly f: HistoryEvent['f'];
   readonly id: number;
   readonly call: number;
-  /** Completion index. Infinity if pending or unknown: it may take effect later, or never. */
+  /**
+   * Index of the completion event. Infinity if the operation is pending or unknown, as it may take effect later or
+   * never.
+   */
   end: number;
   optional: boolean;
   /** The version that the operation read or, for a CAS, expects. Undefined matches every version. */
@@ -59,7 +62,7 @@ export function linearizable(events: readonly HistoryEvent[]): boolean {
   return search(0, 0);
 }
 
-/** Returns the index of the first event whose prefix is not linearizable, or -1. */
+/** Returns the index of the event at which the history stops being linearizable, or -1. */
 export function firstBad(events: readonly HistoryEvent[]): number {
   // Only a completion can break linearizability, and a broken prefix stays broken.
   return events.findIndex(
@@ -78,7 +81,7 @@ interface Pending {
 type Kinds = readonly HistoryEvent['f'][];
 const MIXED: Kinds = ['read', 'read', 'write', 'update', 'update', 'cas'];
 
-/** Turns random numbers into a single-register history. `lies` is the percent chance that a reply's version is random. */
+/** Turns random numbers into a single-register history. About `lies` percent of replies return a random version. */
 export function historyFrom(
   numbers: readonly number[],
   { processes = 3, operations = 9, lies = 8, kinds = MIXED } = {},

@@ -73,7 +73,7 @@ test('a session guarantee’s verdict goes from unknown to ok after one checkabl
   expect(driver.checker.status(0)['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
 });
 
-describe('session guarantee violations', () => {
+describe('detecting session guarantee violations', () => {
   test('read-your-writes is violated if a client reads the balance from before its own acknowledged payment', () => {
     const driver = new SessionDriver();
     const paid = driver.update(0, 'wallet', INITIAL);
@@ -136,7 +136,7 @@ describe('session guarantee violations', () => {
   test('dependencies between clients are checked only for the first 32 clients', () => {
     const kinds = [31, 32].map((client) => {
       const driver = new SessionDriver();
-      // First read a version written before checking began, whose dependencies the checker does not know.
+      // The first read returns a version from before checking began, so the checker does not know its dependencies.
       driver.read(client, 'shop', operationId(0, 9));
       driver.update(0, 'wallet', INITIAL);
       driver.read(client, 'shop', driver.update(0, 'shop', INITIAL));
@@ -147,7 +147,7 @@ describe('session guarantee violations', () => {
   });
 });
 
-describe('histories that session guarantees allow', () => {
+describe('session guarantees with failed or concurrent writes', () => {
   test('a client need not see its own write if that write failed or has an unknown outcome', () => {
     const driver = new SessionDriver();
     driver.update(0, 'wallet', INITIAL, 'unknown');
@@ -179,8 +179,8 @@ describe('histories that session guarantees allow', () => {
       driver.update(0, 'wallet', INITIAL);
       const theirs = driver.update(1, 'wallet', INITIAL);
       driver.read(0, 'wallet', theirs);
-      // The servers order versions by `sign * (a - b)` on their ids. Client 0 read client 1's version, which has the
-      // higher id. So the read is older than client 0's own write only if `sign < 0`.
+      // A positive `sign` orders versions by ascending id, and a negative one by descending id. Client 0 read the
+      // version with the higher id, so its read is stale only if `sign < 0`.
       expect(driver.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
       const { undecided } = driver.checker.status(0)['read-your-writes'];
       expect(undecided).toBe(sign === 0 ? 1 : 0);
@@ -315,8 +315,8 @@ const named = (found: readonly SessionViolation[]): string[] =>
   found.map(({ guarantee, blame }) => `${guarantee} ${blame}`).sort();
 
 test.each([
-  ['answers alone', false],
-  ['the servers’ order', true],
+  ['client replies alone', false],
+  ['server timestamps', true],
 ] as const)(
   'when versions are ordered by %s, the session checker finds the same violations as the reference implementation @prove',
   (_, ordered) => {

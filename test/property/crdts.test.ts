@@ -81,7 +81,7 @@ function replay<S extends object>(kind: Crdt<S>, steps: readonly Step[]): S[] {
 
 function laws<S extends object>(name: string, kind: Crdt<S>): void {
   describe(name, () => {
-    test('a CRDT’s join is commutative, associative and idempotent', () => {
+    test('join is commutative, associative and idempotent', () => {
       forAll(stepLists, (steps) => {
         const [a, b, c] = replay(kind, steps) as [S, S, S];
         const { join } = kind;
@@ -103,10 +103,10 @@ function laws<S extends object>(name: string, kind: Crdt<S>): void {
   });
 }
 
-laws('counter', counts);
-laws('set', lists);
-laws('text', pages);
-laws('siblings', versions);
+laws('the PN-counter CRDT', counts);
+laws('the OR-set CRDT', lists);
+laws('the text CRDT', pages);
+laws('a list that keeps concurrent versions as siblings', versions);
 
 test('a merged counter counts each increment exactly once', () => {
   const alone = [0, 1, 2].map((city) =>
@@ -119,7 +119,7 @@ test('a merged counter counts each increment exactly once', () => {
   expect(counter.total(all)).toBe(150);
 });
 
-test('in a set, a concurrent add wins over a remove, and a removed item stays removed', () => {
+test('in an OR-set, a concurrent add wins over a remove, and a removed item stays removed', () => {
   const start = set.add(set.add(set.EMPTY, 'diyas', [0, 1]), 'sweets', [0, 2]);
   const mumbai = set.remove(set.remove(start, 'diyas', start), 'sweets', start);
   const delhi = set.add(start, 'diyas', set.nextTag(start, 1));
@@ -141,11 +141,11 @@ describe('three replicas insert text concurrently at the same position', () => {
 
   test.each([
     [
-      'as one writes',
+      'left to right',
       (word: string) => word.split('').map((sign, i) => [sign, first + i] as const),
     ],
     [
-      'back to front',
+      'right to left',
       (word: string) =>
         word
           .split('')
@@ -174,7 +174,7 @@ describe('three replicas insert text concurrently at the same position', () => {
   );
 });
 
-test('editing a long text takes linear, not quadratic, time', () => {
+test('editing a long text CRDT takes linear, not quadratic, time', () => {
   const { change, initial } = KINDS.text;
   const COUNT = 480;
   const long = change(
@@ -209,7 +209,7 @@ const writing = (words: string) =>
 const confirmed = (words: string) =>
   ({ id: 1, change: writing(words), outcome: 'ok', from: 0, to: 1 }) as const;
 
-test('a text CRDT holds at most 500 characters including tombstones, and rejects the whole of an insert that would overflow', () => {
+test('a text CRDT rejects an insert that would take it past 500 characters, tombstones included', () => {
   const { change, initial } = KINDS.text;
   const full = change(initial(0), writing('é'.repeat(499)), { replica: 0 })!;
   expect(change(full, writing('ab'), { replica: 0 })).toBeNull();
@@ -221,22 +221,22 @@ test('a text CRDT holds at most 500 characters including tombstones, and rejects
   expect(change(empty, writing('a'), { replica: 0 })).toBeNull();
 });
 
-describe('counting acknowledged characters missing from a text', () => {
+describe('counting how many acknowledged characters a text CRDT has lost', () => {
   const { change, initial, join, missing } = KINDS.text;
   const page = (...words: readonly string[]) =>
     words.reduce((held, word) => change(held, writing(word), { replica: 0 })!, initial(0));
   const missingCount = (held: Content, ...words: readonly string[]) =>
     missing!(held, words.map(confirmed), initial(0));
 
-  test('matches whole inserted words, not letters in any order', () => {
+  test('an inserted string counts as lost if its letters appear only in another order, or if the text has too few of them', () => {
     expect(missingCount(page('on '), 'on ')).toBe(0);
     expect(missingCount(page('no '), 'on ')).toBe(3);
     expect(missingCount(page('on ', 'no '), 'on ', 'on ', 'no ')).toBe(3);
-    // The "on" inside "once" does not count.
+    // The letters of "once" cannot also stand for a separately inserted "on".
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('no characters are missing after a full merge, and before it a replica lacks at most those typed elsewhere', () => {
+  test('a fully merged text lacks no characters, and an unmerged replica lacks at most those typed at other replicas', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
     forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {
@@ -254,7 +254,7 @@ describe('counting acknowledged characters missing from a text', () => {
   });
 });
 
-test('a stock split into per-replica shares is never oversold, under any merges', () => {
+test('inventory that is divided into per-replica quotas is never oversold, under any merges', () => {
   const { change, initial, join } = KINDS.shares;
   const copies = CITIES;
   forAll(stepLists, (steps) => {

@@ -40,7 +40,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
   );
 
   test.each(['cp', 'ap'] as const)(
-    'under %s, adding background clients leaves existing clients’ random draws unchanged',
+    'in %s mode, adding background clients leaves existing clients’ random draws unchanged',
     (mode) => {
       const randomDraws = (size: number): Map<string, number> => {
         const drawn = new Map<string, number>();
@@ -54,7 +54,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
       const [alone, among] = [randomDraws(0), randomDraws(12)];
       expect(among.size).toBeGreaterThan(alone.size * 1.5);
       for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
-      // Every random draw for the access latency of clients 0 and 1 must still occur with a crowd.
+      // Adding a crowd must not remove any random draw for the access latency of clients 0 and 1.
       const access = [...alone.keys()].filter((key) => /^access [01] /.test(key));
       expect(access.length).toBeGreaterThanOrEqual(4);
       expect(access.filter((key) => !among.has(key))).toEqual([]);
@@ -73,8 +73,8 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
   });
 });
 
-describe('background clients', () => {
-  test('every wallet is used from both the south and the north sites', () => {
+describe('generated background clients (a `crowd`)', () => {
+  test('each of their wallets is used from both the southern and the northern sites of the Mumbai scenario', () => {
     const simulation = simulated(crowded(12, { mode: 'ap' }), 30_000_000);
     const { sites, services } = simulation.scenario;
     const sides = new Map<string, Set<boolean>>();
@@ -125,7 +125,7 @@ describe('background clients', () => {
 
 describe('a share link with 200 background clients', () => {
   test.each(['cp', 'ap', 'tunable'] satisfies Mode[])(
-    'round-trips in under 100 characters under %s',
+    'in %s mode, is shorter than 100 characters and survives a round trip',
     (mode) => {
       const run = crowded(200, { mode, interventions: INTERVENTIONS });
       const rest = { ...LINK_DEFAULTS, playhead: 5_000_000, prefixHash: 7 };
@@ -137,7 +137,7 @@ describe('a share link with 200 background clients', () => {
   );
 });
 
-describe('validation of the `crowd` (background client) settings', () => {
+describe('validation of workload and `crowd` (background client) settings', () => {
   test.each([
     [{ size: 257 }, 'out-of-range', 'crowd.size'],
     [{ size: 255 }, 'too-large', 'crowd.size'],

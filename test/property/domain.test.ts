@@ -15,10 +15,10 @@ import type { Row } from './history-rows.ts';
 const operationsFrom = (...rows: readonly Row[]) => operationsOf(eventsOfRows(rows));
 const move = (from: string, to: string, amount: number) => ({ from, to, amount });
 
-describe('the bank invariant that the total of all accounts stays constant', () => {
+describe('the bank invariant checker (constant total, no missing or negative account)', () => {
   const init: Accounts = { a: 50, b: 50, c: 0 };
 
-  test('a read that sees half of a transfer violates the total and blames that transfer', () => {
+  test('a read that sees only half of a transfer violates the invariant, and that transfer is blamed', () => {
     const operations = operationsFrom(
       ...done(1, 'transfer', move('b', 'c', 20)),
       [1, 'invoke', 'transfer', move('a', 'b', 10)],
@@ -31,7 +31,7 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     expect(first).toMatchObject({ kind: 'total', at: 2, found: 90, expected: 100, blame: [1] });
   });
 
-  test('reads are compared with the configured total, not with the first read', () => {
+  test('reads are compared with the configured total, not with the first read’s total', () => {
     const operations = operationsFrom(
       ...didRead(1, { a: 50, b: 40, c: 0 }),
       ...didRead(1, { a: 50, b: 50, c: 0 }),
@@ -48,14 +48,14 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // The worst violation is the read whose total is furthest off, and the earliest read wins a tie. Omitting an empty
-    // account does not change the total.
+    // The worst violation is the read whose total is furthest off, the earliest on a tie. `missing` omits only an empty
+    // account, so its total is correct.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
   });
 
-  test('the check detects a missing account, and also a negative balance unless overdrafts are allowed', () => {
+  test('detects a missing account, and also a negative balance unless overdrafts are allowed', () => {
     const owing = operationsFrom(...didRead(1, { a: -10, b: 60, c: 50 }));
     expect(judgeBank(init, owing).first).toMatchObject({
       kind: 'negative',
@@ -68,7 +68,7 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     expect(judgeBank(init, missing).first).toMatchObject({ kind: 'missing', of: 'c' });
   });
 
-  test('a transfer of unknown outcome must still preserve the total', () => {
+  test('a transfer of unknown outcome is not a violation if a later read finds the correct total', () => {
     const row: Row = [1, 'invoke', 'transfer', move('a', 'b', 10)];
     expect(judgeBank(init, operationsFrom(row)).verdict).toBe('unknown');
     const later = operationsFrom(
@@ -85,12 +85,12 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     );
     const off = operationsFrom(...transfers.flat(), ...didRead(2, { a: 50, b: 50, c: 1 }));
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
-    // Even 40 transfers have too many subsets to search for the half-applied ones, so `blame` stays empty.
+    // Even with only 40 transfers, the search for half-applied ones is too large, so `blame` stays empty.
     const few = operationsFrom(...transfers.slice(0, 40).flat(), ...didRead(2, { ...init, c: 1 }));
     expect(judgeBank(init, few)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
   });
 
-  test('blames a half-applied transfer to or from an account that did not exist initially', () => {
+  test('traces a wrong total to a half-applied transfer, even if one of its accounts did not exist initially', () => {
     const paid = done(1, 'transfer', move('a', 'new', 10));
     const back = done(1, 'transfer', move('new', 'a', 10));
     const [before, after] = [init, { a: 40, b: 50, c: 0, new: 10 }].map((accounts) =>
@@ -105,7 +105,7 @@ describe('the bank invariant that the total of all accounts stays constant', () 
     ).toEqual([3]);
   });
 
-  test('a violation blames at least one transfer, but never more transfers than were half applied', () => {
+  test('the number of transfers blamed for a violation is at least one, and at most the number that were half applied', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -136,7 +136,7 @@ describe('the bank invariant that the total of all accounts stays constant', () 
   });
 });
 
-describe('grow-only set invariant', () => {
+describe('the set invariant checker', () => {
   test('an acknowledged element that is missing from the final read is reported as lost', () => {
     const judged = judgeSet(
       operationsFrom(
@@ -162,7 +162,7 @@ describe('grow-only set invariant', () => {
     expect(judgeSet(seen).first).toMatchObject({ kind: 'lost', at: 2, blame: [1] });
   });
 
-  test('an element is not lost just because it is missing from a read that began before the add was acknowledged', () => {
+  test('an element does not count as lost if the read that missed it began before its add was acknowledged', () => {
     const operations = operationsFrom([2, 'invoke', 'read'], ...done(1, 'add', 1), [
       2,
       'ok',
@@ -273,7 +273,7 @@ test('the unique-id check detects an id that was generated twice', () => {
   expect(judgeUniqueIds(late).first).toMatchObject({ at: 0, blame: [1] });
 });
 
-test('an imported history is checked against the invariants of its model', () => {
+test('an imported history is checked against the invariants of its data type, such as counter, set or bank', () => {
   const seats = litmus('A u seat 0 1\nB u seat 0 2');
   expect(judgeRecordedDomain(seats).doubleBooking!.first).toMatchObject({ at: 1, blame: [0] });
   const cas = asciiHistory('cas-register', 0, '[] cas [0, 1]\n  [] cas [0, 2]');

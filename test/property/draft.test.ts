@@ -50,7 +50,7 @@ test.each(BUILT_IN.map(({ name }) => name))(
   },
 );
 
-test('a draft made from a run keeps its mode, settings and interventions, and so its trace hash', () => {
+test('a scenario editor draft made from a run keeps its mode, settings and interventions, and so its trace hash', () => {
   const run = runOf({
     mode: 'tunable',
     settings: [{ path: 'services.main.read', value: 'ONE' }],
@@ -69,7 +69,7 @@ test('a draft made from a run keeps its mode, settings and interventions, and so
 });
 
 test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
-  '%s round-trips through a draft file and a share link @prove',
+  'the scenario %s round-trips through a draft file and a share link @prove',
   async (_, scenario) => {
     const file = new Blob([draftText(scenario)]);
     expect(await readDraft(file)).toEqual({ ok: true, draft: { ...scenario } });
@@ -115,7 +115,7 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 /** Problems that an edit may leave for the user to fix, such as too few or disconnected sites. */
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
-test('no removal or rename leaves a dangling reference @prove', () => {
+test('removing or renaming an entity in a scenario draft leaves no dangling reference @prove', () => {
   const runs = process.env['PROVE'] ? 500 : 150;
   const someEdits = fc.array(edit, { minLength: 1, maxLength: 5 });
   forAll(runs, fc.constantFrom(...SOUND), someEdits, (scenario, edits) => {
@@ -161,7 +161,7 @@ test.each(SOUND)(
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // A key cannot be removed while a multi-step transaction uses it. The 'migration' scenario uses every key.
+      // A key cannot be removed while a multi-step transaction uses it. In 'migration', that applies to every key.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);
@@ -232,7 +232,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 
-test('the three-city template has the India scenario’s latencies and one partition per city', () => {
+test('the three-city template uses the same latencies as the India scenario, and defines a partition to isolate each city', () => {
   const cities = citiesDraft();
   const india = builtInDraft('india')!;
   for (const { id, latency } of cities.fibres) {
@@ -247,7 +247,7 @@ test('the three-city template has the India scenario’s latencies and one parti
   expect(again).toEqual({ ...cities.fibres[0], id: 'cable-1' });
 });
 
-test('a new partition isolates a site, and its sides can be named @prove', () => {
+test('a partition added in the scenario editor is valid, and its sides can be named @prove', () => {
   for (const scenario of SOUND) {
     const cut = newCut({ ...scenario, cuts: [] })!;
     const [least] = cutSides(scenario, cut);
@@ -260,7 +260,7 @@ test('a new partition isolates a site, and its sides can be named @prove', () =>
   expect(newCut(island)).toBeNull();
 });
 
-test('changing the latency distribution roughly preserves the median', () => {
+test('changing the kind of a link’s latency distribution roughly preserves the median', () => {
   const { latency } = smallDraft().fibres[0]!;
   for (const from of LATENCY_KINDS) {
     for (const to of LATENCY_KINDS) {

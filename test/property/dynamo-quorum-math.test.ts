@@ -66,10 +66,10 @@ test('the computed minimum overlap of read and write quorums matches brute force
  * separates replicas 0 and 1 from the rest.
  */
 describe.each([
-  ['three copies', 3, 3],
-  ['five copies', 5, 5],
-  ['three copies on five replicas', 5, 3],
-])('%s: plain reads and writes during a partition', (_, replicas, n) => {
+  ['N = 3 on 3 replicas', 3, 3],
+  ['N = 5 on 5 replicas', 5, 5],
+  ['N = 3 on 5 replicas', 5, 3],
+])('Dynamo with %s, during a partition', (_, replicas, n) => {
   test('reads and writes succeed on exactly those sides that the quorum arithmetic predicts @prove', () => {
     const members = Array.from({ length: replicas }, (_replica, replica) => replica);
     const sides = [members.slice(0, 2), members.slice(2)];

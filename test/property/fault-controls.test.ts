@@ -81,10 +81,10 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 describe.each(contexts)(
-  'the texts that describe interventions, in the language %s',
+  'the status messages for user interventions such as faults, in the language %s',
   (language, context: FaultTextContext) => {
     it.each(['done', 'nothing', 'undone'] as const)(
-      'every intervention has a text for the outcome %s',
+      'every intervention has a message for the outcome “%s”',
       (outcome) => {
         for (const intervention of INTERVENTIONS) {
           const text = interventionStatusText(context, outcome, intervention);
@@ -96,7 +96,7 @@ describe.each(contexts)(
       },
     );
 
-    it('distinct interventions have distinct texts', () => {
+    it('distinct interventions have distinct messages', () => {
       const done = INTERVENTIONS.map((intervention) =>
         interventionStatusText(context, 'done', intervention),
       );
@@ -107,7 +107,7 @@ describe.each(contexts)(
 
 const somePairs = fc.subarray(PAIRS);
 
-describe('grouping and describing the blocked (from, to) pairs of hosts', () => {
+describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
   it('grouping blocked pairs includes each pair exactly once', () => {
     forAll(somePairs, (pairs) => {
       const key = ([a, b]: DirectedHostPair): string => `${a} ${b}`;
@@ -145,7 +145,7 @@ describe('grouping and describing the blocked (from, to) pairs of hosts', () => 
   });
 });
 
-it('the path of a `set` intervention can be parsed back into setting and target, and a loss rate keeps six decimals', () => {
+it('the path of a `set` intervention parses back to its setting and target, and a loss rate is rounded to six decimals', () => {
   const fraction = fc.double({ min: 0, max: 1, noNaN: true });
   forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
     const intervention = setIntervention(what, 'harbour', value);

@@ -6,8 +6,8 @@ import { operationId } from '../../src/engine/model.ts';
 import type { Operation, Reply } from '../../src/engine/model.ts';
 
 /**
- * Builds an invocation with defaults: `process` is the client, `place` and `replica` are 0, and the deadline is in 1
- * ms.
+ * Builds an invocation. By default, `process` is the client's id, `place` and `replica` are 0, and the deadline is 1 ms
+ * later.
  */
 export const invocationOf = (
   given: Pick<OperationInvocation, 'id' | 'client' | 'op' | 'invokedAt'> &

@@ -141,7 +141,7 @@ test('a crash ends a pause, and the host that restarts is not paused', () => {
   ]);
 });
 
-test('a paused host’s disk keeps syncing, but the waiting messages are sent only on resume', () => {
+test('a paused host’s disk keeps syncing, but messages that waited for the sync are sent only on resume', () => {
   const writer: ReplicaScript = (_state, input, out) => {
     if (input.kind !== 'timeout') return;
     out.persist({ kind: 'record' });
@@ -196,7 +196,7 @@ test('a slow disk delays only the syncs that start while it is slow', () => {
   ]);
 });
 
-test('loss and extra latency affect only messages that enter the link after the change', () => {
+test('changing a link’s loss rate or extra latency affects only messages that enter the link afterwards', () => {
   const lines = eventLines(
     two(
       [10, 100, 300, 500],
@@ -228,7 +228,7 @@ test('an in-flight message keeps its route and is delayed if a link ahead of it 
   ]);
 });
 
-test('a storm fault makes a link slow and intermittently down until it expires', () => {
+test('a `storm` fault makes a link slow and intermittently down until it expires', () => {
   const instants = Array.from({ length: 400 }, (_, i) => 1000 + i * 5000);
   const stormy = two(instants, [storm(1_000_000, 1_000_000)]);
   const { kernel, watcher } = runKernel(900_000, stormy);

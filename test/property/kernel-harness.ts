@@ -242,7 +242,7 @@ export function lines(
 }
 export const record = (kind: string): { kind: string } => ({ kind });
 
-/** Builds a replica script that sends message `m<time>` to `to` at each of these times. */
+/** Builds a replica script that sends a message to replica `to` at each of `instants`, named `m<time>`. */
 export function sender(to: number, ...instants: readonly number[]): ReplicaScript {
   return (_state, input, out) => {
     if (input.kind === 'started') {

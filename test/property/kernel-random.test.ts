@@ -70,7 +70,7 @@ test('`ln` and `exp` return exactly the recorded bit patterns, so results are th
   `);
 });
 
-test('a random draw depends on every part of its key and not on earlier draws', () => {
+test('a keyed random draw depends on the seed and on every argument, but not on earlier draws', () => {
   const key: [number, number, number, number, number, number] = [1, 2, 3, 4, 5, 6];
   const fresh = new KeyedRandom(7).uniform(purpose('p'), ...key);
   const draws = new KeyedRandom(7);
@@ -82,7 +82,7 @@ test('a random draw depends on every part of its key and not on earlier draws', 
   });
   others.push(draws.uniform(purpose('q'), ...key));
   others.push(new KeyedRandom(8).uniform(purpose('p'), ...key));
-  // Bits of a key above the low 32 must also affect the draw.
+  // Arguments and seeds that differ only above their low 32 bits must also give different draws.
   others.push(draws.uniform(purpose('p'), 1, 2, 3, 4, 5 + 2 ** 32, 6));
   others.push(new KeyedRandom(7 + 2 ** 32).uniform(purpose('p'), ...key));
   expect(new Set([fresh, ...others]).size).toBe(others.length + 1);

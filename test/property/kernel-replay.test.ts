@@ -94,7 +94,7 @@ function finish(kernel: Kernel): unknown {
   return [kernel.traceHash(), kernel.prefixHash(), events, messages, cuts, journals, flights];
 }
 
-test('a clone taken at any time ends in the same state as an uninterrupted run @prove', () => {
+test('a simulation cloned at any time ends in the same state as an uninterrupted run @prove', () => {
   forAll(80, cases, fc.array(when, { maxLength: 4 }), ({ seed, interventions }, stops) => {
     const straight = startKernel(setupOf(seed, interventions));
     const expected = [finish(straight.kernel), straight.watcher.lines, straight.clients.lines];
@@ -145,7 +145,7 @@ test('an intervention added mid-run has the same effect as one scheduled at the 
   });
 });
 
-test('an intervention in a clone changes its trace from that time on and leaves the original unaffected', () => {
+test('an intervention in a cloned simulation changes its trace from that time on and leaves the original unaffected', () => {
   const { kernel } = runKernel(30_000, setupOf(3, []));
   const [fork, hash] = [kernel.clone(), kernel.traceHash()];
   fork.intervene(cut(30_001, 0));
@@ -207,7 +207,7 @@ test('no two messages share the same random latency sample, however their causal
   const recorder = ({ purpose, key }: RecordedDraw): void => {
     if (purpose === 'latency') keys.push(key.join(' '));
   };
-  /** For four hops, each receiver sends three messages (two of the same class) to both peers. */
+  /** Floods the network for four hops: each receiver sends two `copy` messages and one `vote` to each peer. */
   const flood: ReplicaScript = (state, input, out) => {
     const hops = input.kind === 'deliver' ? Number(input.message.kind) : 0;
     if (input.kind === 'started' ? state.self > 0 : hops === 4) return;

@@ -76,7 +76,7 @@ test('a retransmission is dropped at a cut link, and the messages that were wait
   ]);
 });
 
-test('later messages are delivered normally after a retransmission hits a cut link', () => {
+test('after a retransmission is dropped at a cut link, a message sent once the link has healed is delivered normally', () => {
   const acts = [sender(1, 1000, 400_000), idle];
   const seen = eventLines({
     sites: 3,
@@ -140,7 +140,7 @@ test('a lost client request is retransmitted and answered', () => {
     interventions: [ask, ...lossy(2000)],
   });
   kernel.runUntil(1_000_000);
-  // The line begins with the reply time in µs, which includes 10 µs each way on the client's access link.
+  // 205040 is the reply's arrival time in µs. It includes 10 µs each way on the client's access link.
   expect(clients.lines.at(-1)).toBe('205040 0 hears ok  to 7');
 });
 

@@ -23,7 +23,7 @@ import { forAll } from '../for-all.ts';
 
 const DISK = { kind: 'constant', micros: 500 } as const;
 
-test('replicas start in order at time 0 and see their host’s clock offset', () => {
+test('replicas start in id order at time 0 and see their host’s clock offset', () => {
   const clocks: number[] = [];
   const act: ReplicaScript = (state, input) => void clocks.push(state.self, input.now);
   expect(lines({ acts: [act, act], clockOffset: -70 })).toEqual([
@@ -132,7 +132,8 @@ test('a crash loses unsynced journal records and the sends that were waiting for
         o.persist(record('b'));
         o.send(1, record('never'));
       },
-      // This record reuses the lost record's journal position; its sync must not release the pre-crash message.
+      // Record `c` reuses the journal position of the lost record `b`. Syncing `c` must not send the message that was
+      // waiting for `b`.
       4000: (_s, _i, o) => {
         o.persist(record('c'));
         o.send(1, record('again'));
@@ -156,7 +157,7 @@ test('a crash loses unsynced journal records and the sends that were waiting for
   ]);
 });
 
-test('after a restart, outgoing messages do not wait for the disk sync of a journal record that was lost in the crash', () => {
+test('after a restart, outgoing messages do not wait for the sync of a journal record lost in the crash', () => {
   const act = at({
     100: (_state, _input, out) => out.persist(record('lost')),
     3000: (_state, _input, out) => out.send(1, record('free')),
@@ -185,7 +186,7 @@ test('when a replica crashes, exactly the journal records that were synced to di
       disk: DISK,
       interventions: [crash(crashAt, 0)],
     });
-    // Model of group commit: a sync starts at the next record, or when the previous sync ends.
+    // Reference model of group commit: a sync starts as soon as a record is waiting and no sync is running.
     let durable = 0;
     for (let begin = sorted[0]!; begin + 500 < crashAt && durable < sorted.length;) {
       durable = sorted.filter((time) => time <= begin).length;

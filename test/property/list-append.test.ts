@@ -28,7 +28,10 @@ const plans = fc.array(
   { minLength: 1, maxLength: 30 },
 );
 
-/** Runs the plans on a strictly serializable store: each takes effect between its invocation and its completion. */
+/**
+ * Runs the planned transactions on a strictly serializable store. Each takes effect between its invocation and its
+ * completion.
+ */
 function execute(all: readonly Plan[]): RecordedTransaction[] {
   const lists = new Map<string, number[]>();
   const free = new Map<number, number>();
@@ -75,7 +78,7 @@ function execute(all: readonly Plan[]): RecordedTransaction[] {
     });
 }
 
-test('reports no anomaly in a strictly serializable history', () => {
+test('the list-append checker reports no anomaly in a strictly serializable history', () => {
   forAll(500, plans, (all) => {
     expect(judge(execute(all))).toEqual({ anomalies: [], holds: 'strict-serializable' });
   });
@@ -187,7 +190,7 @@ const ALSO: Readonly<Record<string, readonly string[]>> = {
 };
 
 test.each(PLANTED)(
-  'detects and names the anomaly %s when it is injected into a valid history',
+  'the list-append checker detects and names the anomaly “%s” when it is injected into a valid history',
   (name, holds, anomaly) => {
     forAll(50, plans, (all) => {
       const before = execute(all);

@@ -51,7 +51,7 @@ function foundLive(simulation: Simulation): number | null {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  'the online and offline checkers flag the same first violation under %s',
+  'the online and offline linearizability checkers flag the same first violation in %s mode',
   (mode) => {
     let violated = 0;
     forAll(RUNS, runs, ({ until, seed, faults }) => {

@@ -33,7 +33,7 @@ function played(planned: readonly Intervention[], settings: Run['settings'] = []
   return { balance: balances[0]!, causes: lost.map(({ cause }) => cause) };
 }
 
-test('the final balance reflects exactly those acknowledged payments that were not reported as lost @prove', () => {
+test('an acknowledged payment affects the final balance if and only if it is not reported as lost @prove', () => {
   const ids = (all: readonly { id: string }[]) => fc.constantFrom(...all.map(({ id }) => id));
   // Cluster the times just after whole seconds, so that several payments often interact within one partition.
   const moment = fc
@@ -65,7 +65,7 @@ test('the final balance reflects exactly those acknowledged payments that were n
   expect(losses).toBeGreaterThan(20);
 });
 
-test('a payment is not lost if a later version on a crashed replica’s disk includes it', () => {
+test('a payment is not reported as lost if a newer version on a crashed replica’s disk includes it', () => {
   const planned = [
     cut(1 * SECOND, CUTS[1]!),
     pay(2 * SECOND, 'ravi', 100),

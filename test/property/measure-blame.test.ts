@@ -53,7 +53,7 @@ const dynamoRuns = fc
     return runOf({ scenario, mode, settings, seed, interventions });
   });
 
-test('without clock skew or an injected bug, no violation is attributed to either', () => {
+test('no violation is blamed on clock skew or an injected bug in a run that has neither', () => {
   let violations = 0;
   forAll(RUNS, dynamoRuns, (run) => {
     const simulation = simulated(run, 30 * SECOND);
@@ -89,7 +89,7 @@ test('when only a fallback replica stored a lost write, the loss is blamed on a 
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('missing a write that is stored as a hint is blamed on the crashed replica, not on clock skew', () => {
+test('when a write is stored as a hint for a crashed replica, a read that misses it is blamed on the crash, not clock skew', () => {
   const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
   // Replica 3 owns the key. Because it crashed, the write was stored on a fallback replica.
@@ -98,7 +98,7 @@ test('missing a write that is stored as a hint is blamed on the crashed replica,
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);
 });
 
-test('a write discarded on arrival is reported as replaced by the winning concurrent write', () => {
+test('a write that last-write-wins discards on arrival is reported as replaced by the winning concurrent write', () => {
   const simulation = simulated(oneCrash(2, 1, 'andheri', 24_884_552), 29 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 28_344_940);
   expect(lost).toMatchObject({ data: 19_955, cause: 'concurrent-lww' });
@@ -106,7 +106,7 @@ test('a write discarded on arrival is reported as replaced by the winning concur
   expect(winner!.finishedIndex).toBeGreaterThan(write!.invokedIndex);
 });
 
-test('violations are attributed to skew when a clock is an hour ahead', () => {
+test('violations are attributed to clock skew when a clock is an hour ahead', () => {
   const run = runOf({
     scenario: {
       ...mumbaiIslandCut,

@@ -97,7 +97,7 @@ function summary(times: readonly number[]): LatencySummary {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  '%s: throughout the run, the incrementally kept metrics equal those recomputed from the history @prove',
+  'in %s mode, the incrementally updated metrics equal those recomputed from the history @prove',
   (mode) => {
     const { simulation, witness } = watched(mode);
     const bkcDown = ({ invokedAt }: OperationRecord): boolean =>
@@ -173,7 +173,7 @@ function recountDivergence({ replicas, scenario }: Simulation): unknown {
   return { replicas: behind.size, keys: differing.length, differing };
 }
 
-test('a partition causes divergence and pending hints, and the hints drain after the heal', () => {
+test('in AP mode, a partition causes divergence and a hinted handoff backlog, which drains after the heal', () => {
   const { simulation } = watched('ap');
   simulation.runUntil(14 * SECOND);
   const during = simulation.measures();
@@ -185,7 +185,7 @@ test('a partition causes divergence and pending hints, and the hints drain after
 });
 
 test.each(['cp', 'ap'] as const)(
-  'in %s mode, each sample equals the metrics at its time, and sampling does not affect the run @prove',
+  'in %s mode, each periodic metrics sample equals the metrics at its time, and sampling does not affect the run @prove',
   (mode) => {
     const straight = watched(mode).simulation;
     straight.runUntil(41 * SECOND);

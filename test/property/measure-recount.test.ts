@@ -100,7 +100,7 @@ function expected(harness: MeasureHarness) {
   return { violations, verdict: checker.verdict(), stale: stale.length };
 }
 
-test('verdict, violations and freshness match a recount of the history @prove', () => {
+test('the linearizability verdict, violations and stale read count match values recomputed from the history @prove', () => {
   let violated = 0;
   forAll(200, fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
     const harness = new MeasureHarness();
@@ -137,7 +137,7 @@ test('total, sticky and majority availability each count only the requests that 
   harness.cut(0);
   // This request's replica can reach only itself, so it does not count for majority availability.
   harness.pay(0);
-  // This request never reaches its running replica. No system could answer it, so no availability figure counts it.
+  // The replica is up, but this request never reaches it. No system could answer, so no availability metric counts it.
   const lost = harness.invoke(1, { f: 'read', key: 'wallet' });
   harness.complete(lost, { outcome: 'unknown' });
   harness.crash(2);
@@ -150,7 +150,7 @@ test('total, sticky and majority availability each count only the requests that 
   });
 });
 
-test('a cloned measurer and its original evolve independently @prove', () => {
+test('a cloned metrics collector and its original evolve independently @prove', () => {
   const actions = fc.array(fc.nat(100_000), { maxLength: 40, size: 'max' });
   forAll(100, actions, actions, actions, (before, after, elsewhere) => {
     const straight = new MeasureHarness();

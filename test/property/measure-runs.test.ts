@@ -93,8 +93,8 @@ test('under random faults, the metrics match values recomputed from the history 
     expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
     for (const { cause } of measures.violations) {
       if (cause.kind !== 'cut') continue;
-      // If a cut caused the violation, the cause must name the link that dropped the message. With no such message, it
-      // names the links of the partition.
+      // A violation caused by a cut must name the link that dropped the message or, if no message was dropped, the
+      // partition's links.
       const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
       expect(named.length).toBeGreaterThan(0);
       for (const fibre of named) expect(fibres[fibre]).toBeDefined();
@@ -119,7 +119,7 @@ test('reading the metrics mid-run or continuing from a clone does not change the
   });
 });
 
-/** The versions that `version` derives from. If `sessions` is true, this includes those its writer had seen earlier. */
+/** The ancestors of `version`. With `sessions`, versions that a writer saw earlier also count as ancestors. */
 function ancestors(
   version: number,
   records: readonly OperationRecord[],
@@ -163,7 +163,8 @@ test('after a heal, every acknowledged payment is either an ancestor of the fina
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // Every payment that is not an ancestor must be reported as lost. No lost payment may count in the balance.
+        // A payment missing from the final version's ancestry must be reported as lost. A lost payment must not count
+        // in the balance.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

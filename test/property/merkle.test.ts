@@ -72,7 +72,7 @@ test('hashIntegers is sensitive to bits above 32 and to element order', () => {
   expect(hashIntegers([1, 2])).not.toBe(hashIntegers([2, 1]));
 });
 
-test('hashes match pinned values, so the ring is stable across engines and releases', () => {
+test('hashes match recorded values, so the hash ring is the same across JavaScript engines and releases', () => {
   expect([hashText32(''), hashText32('wallet'), hashText32('0:0')]).toMatchInlineSnapshot(`
     [
       2872998923,

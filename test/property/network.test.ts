@@ -56,7 +56,7 @@ test('a message takes the shortest route and records when it enters and exits ea
   expect(kernel.messages).toEqual({ sent: 1, delivered: 1, lost: 0 });
 });
 
-test('a message costs one queued event, however many links it crosses', () => {
+test('a message costs one event in the simulator’s queue, however many links it crosses', () => {
   const { kernel } = runKernel(99, line([100], []));
   const before = kernel.events;
   kernel.runUntil(10_000);
@@ -103,7 +103,7 @@ test('a message that enters a cut link is dropped at the position of the cut', (
   expect(fates(back)).toEqual({ m100: '900 cut on 0 at 200' });
 });
 
-test('a message survives if the link heals before it reaches the cut', () => {
+test('a message is delivered if a cut link heals before the message reaches the break', () => {
   expect(fates(line([100], [cut(50, 0), heal(600, 0)]))).toEqual({
     m100: '2100 delivered over 0 1',
   });
@@ -162,7 +162,7 @@ test('an in-flight message is rerouted at its next site when routing changes', (
   expect(fates(detour([100], [cut(301_500, 1)]))).toEqual({ m100: '301100 delivered over 0 1' });
 });
 
-test('with no route left, a message follows the original route and is dropped at the first cut', () => {
+test('with no route left, a message follows its fault-free route and is dropped at the first cut', () => {
   expect(fates(line([1_000_000], [cut(50, 1)]))).toEqual({ m1000000: '1001500 cut on 1 at 500' });
   const both = line([1_000_000], [cut(50, 1), cut(60, 0)]);
   expect(fates(both)).toEqual({ m1000000: '1000500 cut on 0 at 500' });

@@ -20,7 +20,7 @@ const idOf = (clients: number, ordinals: number) =>
   fc.tuple(fc.nat(clients), fc.nat(ordinals)).map(([client, at]) => operationId(client, at));
 const KIND = fc.constantFrom('put', 'put', 'put', 'drop', 'clone');
 
-test('the per-operation table behaves like a Map, with independent clones', () => {
+test('`ByOperation`, a table keyed by operation id, behaves like a Map, with independent clones', () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), id: idOf(20, 40) });
   forAll(50, fc.array(command, { maxLength: 80, size: 'max' }), (commands) => {
     const all = [{ kept: new ByOperation<number>(), model: new Map<number, number>() }];
@@ -42,7 +42,7 @@ test('the per-operation table behaves like a Map, with independent clones', () =
   });
 });
 
-test('the hint store holds one hint for each pair of owner and write, oldest first', () => {
+test('the hinted handoff store keeps one hint per (target replica, write) pair, oldest first', () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), owner: fc.nat(1), id: idOf(1, 4) });
   forAll(50, fc.array(command, { maxLength: 40, size: 'max' }), (commands) => {
     const all = [{ hints: noHints(), model: [] as Hint[] }];
@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'read-your-writes check: write timestamps that become known %s the read give the verdict %s',
+  'if write timestamps become known %s the read, the read-your-writes verdict is %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -100,7 +100,7 @@ test('`operationAt` returns an operation’s state as it was at an earlier point
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the deduplication table keeps the first version written by each of a client’s 16 highest-numbered operations', () => {
+test('the deduplication table remembers each client’s 16 highest operation ids, and the first version written under each', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
   forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
@@ -126,7 +126,7 @@ test('`timerOf` returns the right timer name for each operation id, even when id
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
-test('a replica reuses the cached result of applying a log entry only if the key had the same value before', () => {
+test('a replica reuses another’s cached result of applying a log entry only if both held the same value for the key', () => {
   const machine = createRegisters({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;

@@ -35,7 +35,7 @@ const RUN = runIn(openText(FILE));
 const RECORD = recordIn(openText(FILE))!;
 const DRAFT = draftFromRun(RUN)!;
 
-test('the example case study file is unchanged by a round trip through a run file, a draft or a link', () => {
+test('the example case study file is unchanged by a round trip through a run file, an editor draft or a share link', () => {
   expect(openText(FILE)).not.toHaveProperty('doubt');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
   expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
@@ -78,7 +78,7 @@ test.each([
   { what: 'client', id: 'kabir' },
   { what: 'service', id: 'boards' },
   { what: 'wallet', id: 'runs', service: 'boards' },
-] as const)('a case study’s demos are updated when a $what is renamed', (thing) => {
+] as const)('a case study’s scripted demos are updated when a $what is renamed', (thing) => {
   const draft = withName(DRAFT, thing, 'other');
   expect(reducedIn(draft)).toEqual([]);
   const { tries } = recordIn(openText(draftText(draft)))!;
@@ -88,9 +88,9 @@ test.each([
 
 test.each([
   ['a file', DRAFT],
-  ['a built-in system', draftFromRun(firstRun('trains'))!],
+  ['a built-in example', draftFromRun(firstRun('trains'))!],
 ])(
-  'deleting a client from a case study opened as %s removes only the demos that need that client',
+  'deleting a client from a case study opened from %s removes only the scripted demos that need that client',
   (_, whole) => {
     expect(reducedIn(whole)).toEqual([]);
     const draft = removeEntity(whole, 'client', 'kabir');
@@ -139,7 +139,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('the base scenario can be recovered from a variant’s run, even after that run is shared as a link', () => {
+test('a case study’s base scenario can be recovered from a run of one of its variants, even via a share link', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

@@ -60,7 +60,7 @@ test('a repeated debit or credit changes nothing and gets the same reply', () =>
   fc.assert(property);
 });
 
-test('an undo cancels its debit or credit, whether it arrives before or after it', () => {
+test('a debit or credit is cancelled by its undo, whichever of the two arrives first', () => {
   const property = fc.property(postingPlans, fc.infiniteStream(fc.nat(1000)), (drawn, dice) => {
     const postings = postingsOf(drawn.map((plan) => ({ ...plan, undone: true })));
     const mixed = postings

@@ -104,7 +104,7 @@ function after(model: PlainModel, state: unknown, operation: Operation): unknown
   return hasResult && !same(reaction[0], answered) ? undefined : reaction[1];
 }
 
-/** Collects the operations. Drops unfinished reads, and also failed operations that reveal nothing about the state. */
+/** Collects the operations, leaving out unfinished reads and any failures that reveal nothing about the state. */
 function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Operation[] {
   const open = new Map<number | string, Operation>();
   const done: Operation[] = [];
@@ -127,7 +127,7 @@ function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Oper
     .sort((a, b) => a.call - b.call);
 }
 
-/** A call or return in the linked list. A call's `end` points to its return; a return's is null. */
+/** A linked-list node for an operation's call or return. `end` links a call to its return, and is otherwise null. */
 interface Entry {
   readonly task: number;
   readonly at: number;

@@ -48,7 +48,7 @@ test('events are popped in time order, with ties in insertion order, however far
   });
 });
 
-test('a cloned queue is independent and yields the same events', () => {
+test('a cloned event queue is independent of the original and yields the same events', () => {
   forAll(script, script, (before, after) => {
     const queue = new EventQueue();
     let [value, now] = [0, 0];
@@ -105,6 +105,6 @@ test('after a peek at a far-future event, a newly pushed earlier event still pop
   ]);
 });
 
-test('popping an empty queue throws', () => {
+test('popping an empty event queue throws', () => {
   expect(() => new EventQueue().pop()).toThrow(RangeError);
 });

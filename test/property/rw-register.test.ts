@@ -99,7 +99,7 @@ test('the fast read/write-register check gives the same verdict as the general s
     const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
     const { call, end } = ends[which % ends.length]!;
     const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-    // Write one value twice, then read it. The read could have seen either write, which forces the general search.
+    // Add two writes of one value and a read of it. The read could have seen either, which forces the general search.
     const twice = ['w', 'w', 'r'].flatMap((f) =>
       (['invoke', 'ok'] as const).map((type): RecordedEvent => {
         return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };
@@ -129,7 +129,7 @@ test('a serializable history stays serializable when shuffled and checked withou
 });
 
 test.each(JUDGED_MODELS)(
-  '%s: the number of search steps grows linearly with history length when keys are short-lived @prove',
+  'for the %s model, the checker’s search steps grow linearly with history length when keys are short-lived @prove',
   (model) => {
     const [few, many] = [2000, 20_000].map((events) => {
       const history = historyOf(model, {

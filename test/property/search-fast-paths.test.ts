@@ -16,17 +16,17 @@ type Case = readonly [
   ask: (take: (below: number) => number, fresh: number) => [string, unknown],
 ];
 const CASES: readonly Case[] = [
-  ['a set that grows', 'set', (take, fresh) => (take(2) ? ['add', fresh] : ['read', null])],
+  ['a grow-only set', 'set', (take, fresh) => (take(2) ? ['add', fresh] : ['read', null])],
   [
-    'a queue found empty',
+    'an often empty queue',
     'queue',
     (take, fresh) => (take(3) ? ['dequeue', null] : ['enqueue', fresh]),
   ],
-  ['a queue of equals', 'queue', (take) => (take(2) ? ['dequeue', null] : ['enqueue', take(2)])],
+  ['a queue with repeats', 'queue', (take) => (take(2) ? ['dequeue', null] : ['enqueue', take(2)])],
 ];
 
 test.each(CASES)(
-  '%s: the verdict and first violating event match the oracle @prove',
+  'for %s, the linearizability verdict and first violating event match a brute-force search @prove',
   (_, model, asks) => {
     const seen = { ok: 0, violated: 0 };
     const shapes = fc.record({ lies: fc.constantFrom(0, 20), losses: fc.nat(3) });
@@ -45,7 +45,7 @@ test.each(CASES)(
 );
 
 test.each(CASES.slice(0, 2))(
-  'a %s history with 20 clients is checked in under 100 search steps',
+  'for %s, a history with 20 clients is checked for linearizability in under 100 search steps',
   (_, model, asks) => {
     const ns = Array.from({ length: 20_000 }, (__, i) => Math.imul(i + 1, 0x9e3779b1) >>> 12);
     const shape = { processes: 20, operations: 1000, lies: 0, asks };

@@ -75,12 +75,12 @@ test.each(MODELS)(
   },
 );
 
-test('the random histories included both linearizable and violating ones @prove', () => {
+test('the random histories that were compared with the brute-force oracle include both valid and violating ones @prove', () => {
   expect(violated).toBeGreaterThan(histories / 20);
   expect(violated).toBeLessThan(histories / 2);
 });
 
-/** Builds a history of just `operations`. Mutex calls become compare-and-set, so that plain writes can be mixed in. */
+/** Builds a history of only `operations`. A mutex becomes a compare-and-set register, so writes can be added to it. */
 function alone(
   { model, init }: RecordedHistory,
   operations: readonly RecordedOperation[],
@@ -98,7 +98,7 @@ function alone(
 }
 
 test.each(MODELS.filter((model) => !isTransactional(model)))(
-  '%s: the operations that witness a violation are not linearizable by themselves, but are once any one is removed',
+  'for the %s model, a counterexample becomes linearizable if any one operation and its possible readers are removed',
   (model) => {
     let proofs = 0;
     forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
@@ -122,7 +122,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
   },
 );
 
-test('a counterexample for a register becomes linearizable if any read, or any write with its reads, is removed', () => {
+test('a register counterexample becomes linearizable if any read, or any write and the reads of it, is removed', () => {
   forAll(10 * RUNS, numbers, shapes, (ns, shape) => {
     const history = recordedFrom('register', ns, { ...shape, lies: 30 });
     const { firstBad, witness } = judgeLinearizable(history);
@@ -144,7 +144,7 @@ test('a counterexample for a register becomes linearizable if any read, or any w
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('a counterexample’s ordering edges hold in the history, and each alternative result that it suggests would be valid', () => {
+test('a counterexample’s ordering edges hold in the history, and each alternative result that it suggests is linearizable', () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
   forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {

@@ -164,7 +164,7 @@ const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
 
 const encoded = (value: LinkContent): string => valueOf(encodeLink(value));
 
-/** A large but realistic link: `count` interventions, alternating three-link cuts and payments. */
+/** A large but realistic share link: `count` interventions, alternately a cut of three cables and a payment. */
 function busy(count: number): LinkContent {
   const interventions: Intervention[] = Array.from({ length: count }, (_, i) =>
     i % 2 === 0
@@ -196,7 +196,7 @@ test('base64url round-trips any bytes using only URL-safe characters', () => {
 });
 
 describe('encoding and decoding a share link', () => {
-  test('round-trips any content exactly @prove', () => {
+  test('any content is decoded exactly as it was encoded @prove', () => {
     forAll(200, link, (value) => {
       expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
     });
@@ -213,7 +213,7 @@ describe('encoding and decoding a share link', () => {
     }
   });
 
-  test('a link to a built-in scenario is at most 240 characters long with 5 interventions, and at most 2,000 with 20', () => {
+  test('a link to a built-in scenario has at most 240 characters with 5 user actions, and at most 2,000 with 20', () => {
     expect(encoded(busy(5)).length).toBeLessThanOrEqual(240);
     expect(encoded(busy(20)).length).toBeLessThanOrEqual(2000);
     const worst = fc.sample(fc.array(intervention, { minLength: 20, maxLength: 20 }), {
@@ -228,7 +228,7 @@ describe('encoding and decoding a share link', () => {
     }
   });
 
-  test('ignores extra fields appended by a later version', () => {
+  test('decoding ignores extra fields appended by a newer release of the app', () => {
     const tuple = [0, 1, 0, 7, 0, 0, ENGINE_REVISION, 0, ...Array<0>(10).fill(0), { later: true }];
     const fragment = `1.${toBase64Url(deflateSync(Buffer.from(JSON.stringify(tuple))))}`;
     expect(decodeLink(fragment)).toMatchObject({
@@ -237,7 +237,7 @@ describe('encoding and decoding a share link', () => {
     });
   });
 
-  test('stores compared runs and branches as deltas, so that seven of them fit in 240 characters', () => {
+  test('seven variants of the main run are stored as differences from it, so the link fits in 240 characters', () => {
     const { run: first, playhead } = busy(5);
     const compare: Run[] = [
       { ...first, mode: 'cp' },
@@ -274,7 +274,7 @@ describe('encoding and decoding a share link', () => {
   });
 });
 
-describe('links from earlier releases', () => {
+describe('share links from earlier releases', () => {
   const folder = new URL('../links/', import.meta.url);
   const names = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
@@ -290,7 +290,7 @@ describe('links from earlier releases', () => {
   });
 });
 
-describe('decoding a corrupt link never throws', () => {
+describe('decoding a corrupt share link', () => {
   const wrap = (json: string): string => `1.${toBase64Url(deflateSync(Buffer.from(json)))}`;
   /** Builds a share link that is valid except that its `branches` or `compare` field holds the raw `json`. */
   const other = (part: 'branches' | 'compare', json: string): string =>
@@ -349,13 +349,13 @@ describe('decoding a corrupt link never throws', () => {
     [wrap(`[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,"${'x'.repeat(81)}"]`), 'too-large', 'title'],
     [wrap('[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,0,2]'), 'out-of-range', 'playing'],
   ])(
-    'for the corrupt link %s, the error gives the kind of problem and the field',
+    'the text “%s” is rejected with the error kind “%s” and the field “%s”',
     (text, kind, field) => {
       expect(decodeLink(text)).toMatchObject({ ok: false, problem: { kind, field } });
     },
   );
 
-  test('rejects a compression bomb because its inflated size is too large', () => {
+  test('a compression bomb is rejected because its inflated size is too large', () => {
     const bomb = `1.${toBase64Url(deflateSync(new Uint8Array(11_000_000)))}`;
     expect(bomb.length).toBeLessThan(LINK_LENGTH_MAX);
     expect(decodeLink(bomb)).toMatchObject({ problem: { kind: 'too-large' } });

@@ -37,7 +37,7 @@ function play(
   return { pace, playhead };
 }
 
-test('the Mumbai scenario’s slow-motion factor is 1/25', () => {
+test('slow-motion playback of the Mumbai scenario runs at 1/25 speed', () => {
   expect(slowMotionFactor(mumbai)).toBe(1 / 25);
 });
 
@@ -64,7 +64,7 @@ test('the first simulated second after a network change plays at quarter speed',
   expect(later.pace.speed).toMatchObject({ factor: 1, because: 'calm' });
 });
 
-test('playback speed increases gradually, over 300 ms', () => {
+test('playback returns from slow motion to normal speed gradually, over 300 ms', () => {
   const slow: Pace = { ...STANDING, factor: 1 / 25 };
   expect(play(slow, 16, () => ({})).pace.factor).toBeLessThan(0.1);
   expect(play(slow, 320, () => ({})).pace.factor).toBe(1);
@@ -94,7 +94,7 @@ test('playback slows down before the next network hop of an operation that the u
   expect(pace.factor).toBeLessThan(1 / 4);
 });
 
-test('a manually chosen speed is never adjusted', () => {
+test('a playback speed that the user chose is never adjusted automatically', () => {
   const chosen: Pace = {
     speed: { auto: false, factor: 10, because: 'chosen' },
     factor: 10,
@@ -107,7 +107,7 @@ test('a manually chosen speed is never adjusted', () => {
   expect(pace).toEqual(chosen);
 });
 
-test('lastChange finds the latest past cut or heal and ignores client operations', () => {
+test('`lastChange` returns the time of the most recent link cut or heal, and ignores client operations', () => {
   const acts: Intervention[] = [
     { kind: 'cut', at: 10, fibres: ['harbour'] },
     { kind: 'invoke', at: 20, client: 'asha', act: { kind: 'check', key: 'wallet' } },
@@ -119,7 +119,7 @@ test('lastChange finds the latest past cut or heal and ignores client operations
   expect(lastChange(acts, 5)).toBeNull();
 });
 
-test('idle gaps are fast-forwarded only when there is no background traffic', () => {
+test('playback fast-forwards through idle periods only when there is no background traffic', () => {
   const far = { ...QUIET, nextMoment: 20_000_000 };
   expect(play(STANDING, 1000, () => ({ outlook: far })).pace.factor).toBeGreaterThan(4);
   expect(play(STANDING, 1000, () => ({ outlook: far, busy: true })).pace.factor).toBe(1);

@@ -12,7 +12,7 @@ const essence = ({ type, offset, value, children }: Node): unknown => [
   children?.map(essence),
 ];
 
-test('the fast JSON parser gives the same tree as the library’s `parseTree` for any value and indentation @prove', () => {
+test('the fast JSON parser gives the same tree as `parseTree` of jsonc-parser for any value and indentation @prove', () => {
   const anyJson = fc.jsonValue({ stringUnit: 'binary' });
   forAll(anyJson, fc.constantFrom('', ' ', '\t'), (value, indent) => {
     const text = JSON.stringify({ value, 'a "quoted" \\ [name]': [value] }, null, indent);
@@ -20,6 +20,6 @@ test('the fast JSON parser gives the same tree as the library’s `parseTree` fo
   });
 });
 
-test('the fast JSON parser returns null for non-strict input', () => {
+test('the fast JSON parser returns null for text that is not strict JSON, such as a trailing comma or a comment', () => {
   expect(['[1,]', '{} // note', '{"a"', ''].map(strictTree)).toEqual([null, null, null, null]);
 });

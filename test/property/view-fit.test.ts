@@ -30,7 +30,7 @@ const SIZES: [number, number, PresenterScale][] = [
   [426, 300, false],
 ];
 
-/** The three controls that cover the map: the legend button, the note on value labels, and the map selector. */
+/** The areas of three controls that lie on top of the map: the legend button, a hint and the map selector. */
 function overlaysOn(width: number, height: number): Rect[] {
   const [right, bottom] = [(w: number) => width - w, (h: number) => height - h];
   return width > 560
@@ -76,7 +76,7 @@ describe.each(VIEWPORTS)(
       expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(0.55 * Math.min(width, height));
     });
 
-    test('nothing on the map is hidden by a value label, leader badge or overlay', () => {
+    test('replica labels, leader badges and map controls hide no node, client or other label', () => {
       for (const { host, rect, flag } of layout.signs) {
         for (const part of [rect, flag]) {
           const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
@@ -115,7 +115,7 @@ describe.each(VIEWPORTS)(
 
     if (viewport.map === 'India') {
       test.each([1.5, 3.2])(
-        'a loop of radius %f units drawn around Delhi isolates the city without cutting the links inside it',
+        'a loop of radius %f layout units drawn around Delhi isolates the city without cutting the links inside it',
         (units) => {
           const { x, y } = layout.nodes['delhi']!;
           const loop = Array.from({ length: 33 }, (_, i) => ({
@@ -138,7 +138,7 @@ describe.each(VIEWPORTS)(
   },
 );
 
-test('six value labels on a very short map shrink instead of overlapping', () => {
+test('six replica labels fit on a map only 214 px high without overlapping', () => {
   const hosts = Object.keys(BANK_DRAWING.signs);
   const texts = hosts.map((host) => ({
     host,
@@ -182,7 +182,7 @@ describe('message labels on the map', () => {
     expect(ids(namedAt(new Map(), dots, 0, 2))).toEqual([0, 2]);
   });
 
-  test('when labels are limited, user-caused messages take priority over background messages', () => {
+  test('when the number of labels is limited, user-caused messages take priority over background messages', () => {
     const shown: NamesShown = new Map();
     const beat = dot(1, 'heartbeat', 'background');
     expect(ids(namedAt(shown, [beat], 0, 3))).toEqual([1]);

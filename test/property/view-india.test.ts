@@ -52,7 +52,7 @@ describe.each(VIEWPORTS)(
       })),
     );
 
-    test('each city has one value label, which lies inside the viewport and covers no other label or node', () => {
+    test('each city’s label lies inside the viewport and covers no other label or node', () => {
       expect(layout.signs.map(({ host }) => host)).toEqual(CITIES);
       for (const { rect, host } of layout.signs) {
         expect(rect.x).toBeGreaterThanOrEqual(0);
@@ -94,7 +94,7 @@ describe.each(VIEWPORTS)(
       }
     });
 
-    test('one straight drag can isolate Delhi', () => {
+    test('one straight drag across the map can cut the links that isolate Delhi', () => {
       const across = (fibres: readonly string[]) =>
         straightStroke(layout.cables, Object.values(layout.nodes), fibres, 20);
       expect(across(INDIA_CUTS[0]!.fibres)).not.toBeNull();
@@ -112,7 +112,7 @@ describe.each(VIEWPORTS)(
       }
     });
 
-    test('with Delhi isolated, north and south India are shaded as different sides', () => {
+    test('with Delhi isolated, the two sides of the partition are shaded with different patterns', () => {
       const cut = INDIA_CUTS[0]!.fibres;
       const joined = withJunctions(
         groupsOf(india, cut, 'cp'),
@@ -136,7 +136,7 @@ describe.each(VIEWPORTS)(
   },
 );
 
-test('the India map draws exactly the scenario’s links, and they connect all sites', () => {
+test('the India map draws exactly the India scenario’s network links, and they connect all sites', () => {
   const parts = connectedComponents(Object.keys(atlas.hosts), atlas.cables, new Set());
   expect(parts).toHaveLength(1);
   expect(atlas.cables.map(({ fibre }) => fibre)).toEqual(INDIA_FIBRES.map(({ id }) => id));
@@ -175,7 +175,7 @@ test('India’s outline contains the expected cities, and the map has islands an
   expect(STATES.length).toBeGreaterThan(60);
 });
 
-test('the country map is chosen only for scenarios that span India', () => {
+test('the India map is chosen only for scenarios whose sites span India', () => {
   expect(isAcrossIndia(mumbai)).toBe(false);
   expect(isAcrossIndia(india)).toBe(true);
   const abroad = { ...india, sites: india.sites.map((site) => ({ ...site, lon: site.lon - 60 })) };

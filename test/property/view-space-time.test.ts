@@ -28,7 +28,7 @@ describe('the space-time diagram’s time axis', () => {
     expect(scale.folds).toEqual([{ x1: 250, x2: 300, lasts: 60_000_000 }]);
   });
 
-  test('is monotonic and invertible to within a pixel', () => {
+  test('maps time to position monotonically, and back again to within a pixel', () => {
     forAll(fc.integer({ min: 900_000, max: 61_400_000 }), fc.nat(1_000_000), (at, later) => {
       expect(scale.x(at + later)).toBeGreaterThanOrEqual(scale.x(at));
       if (at < 1_000_000 || at > 61_300_000) return;
@@ -81,11 +81,11 @@ describe('a message line in the space-time diagram', () => {
   const slant = (change: Partial<MessagePath>, until = SPAN, cutY: number | null = null) =>
     slantOf({ ...path, ...change }, scale, [50, 150, cutY], until);
 
-  test('runs from the sender’s row to the receiver’s row', () => {
+  test('the line runs from the sender’s row to the receiver’s row', () => {
     expect(slant({})).toEqual({ x1: 200, y1: 50, x2: 300, y2: 150, end: 'arrives' });
   });
 
-  test('is drawn up to the current time while in flight', () => {
+  test('the line of a message in flight is drawn only up to the current time', () => {
     const flying = { fate: 'flying', endedAt: Infinity } as const;
     expect(slant(flying, 150_000)).toMatchObject({ x2: 250, y2: 100, end: 'flies' });
   });

@@ -38,7 +38,7 @@ const anyCable = fc
   .tuple(anyLayout, fc.nat(MUMBAI.cables.length - 1))
   .map(([layout, index]): [MapLayout, CableCurve] => {
     const cable = layout.cables[index];
-    if (!cable) throw new Error('no such cable');
+    if (!cable) throw new Error('no such link');
     return [layout, cable];
   });
 
@@ -97,7 +97,7 @@ describe.each(SIZES)(
   },
 );
 
-test('positions along a link’s curve are evenly spaced by arc length', () => {
+test('positions along a network link’s curve on the map are evenly spaced by arc length', () => {
   forAll(anyCable, fc.nat(999), ([, cable], where) => {
     const here = pointOnCable(cable, where);
     const next = pointOnCable(cable, where + 1);
@@ -117,7 +117,7 @@ test('positions along a link’s curve are evenly spaced by arc length', () => {
   });
 });
 
-test('a drag cuts a link only if it crosses the link an odd number of times', () => {
+test('a drag across the map cuts a network link only if it crosses the link an odd number of times', () => {
   forAll(
     anyCable,
     fc.integer({ min: 200, max: 800 }),
@@ -136,14 +136,14 @@ test('a drag cuts a link only if it crosses the link an odd number of times', ()
   );
 });
 
-test('a drag cuts a link if it ends within the pointer’s snap tolerance of that link', () => {
+test('a drag across the map cuts a network link if it ends within the pointer’s snap tolerance of that link', () => {
   forAll(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
     const { x, y, angle } = pointOnCable(cable, where);
     const away = (far: number): Point => ({
       x: x + far * Math.sin(angle),
       y: y - far * Math.cos(angle),
     });
-    // Measure the actual distance: a curved link may be closer at another point.
+    // The link is curved, so a point offset by `far` may be nearer than that. Measure the actual distance.
     const reaches = (far: number): number => nearestPlace(cable, away(far)).distance;
     const cut = (to: number, pointer: 'mouse' | 'finger'): number =>
       strokeCuts([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
@@ -155,7 +155,7 @@ test('a drag cuts a link if it ends within the pointer’s snap tolerance of tha
   });
 });
 
-test('a drawn loop cuts exactly the links between its inside and its outside', () => {
+test('a loop drawn on the map cuts exactly the network links between its inside and its outside', () => {
   const star = fc.record({
     x: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
     y: fc.double({ min: 0.1, max: 0.9, noNaN: true }),
@@ -225,7 +225,7 @@ test('connected components match the transitive closure of the uncut links', () 
   });
 });
 
-test('the largest side of a partition is shaded plain, and the other sides are striped or dotted', () => {
+test('on the map, the largest side of a partition is shaded plain, and the other sides are striped or dotted', () => {
   const layout = layoutFor([704, 660]);
   const patterns = (fibres: string[]): number[] =>
     defaultGroups(connectedComponents(HOSTS, layout.cables, new Set(fibres)), (host) => host).map(

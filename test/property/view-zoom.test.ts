@@ -58,7 +58,7 @@ const anyView: fc.Arbitrary<MapViewTransform> = fc
 const anyLayoutIndex = fc.nat(LAYOUTS.length - 1);
 const layoutAt = (index: number): MapLayout => {
   const layout = LAYOUTS[index];
-  if (!layout) throw new Error(`no stage ${index}`);
+  if (!layout) throw new Error(`no layout ${index}`);
   return layout;
 };
 
@@ -104,7 +104,7 @@ describe('the map’s zoom and pan transform', () => {
     });
   });
 
-  test('returns the same object when nothing changes', () => {
+  test('returns the same object when a gesture changes nothing', () => {
     expect(zoomedView(WHOLE, { x: 0.3, y: 0.9 }, 0.5)).toBe(WHOLE);
     expect(panned(WHOLE, 0.4, -0.4)).toBe(WHOLE);
     const closest = zoomedView(WHOLE, { x: 0.2, y: 0.7 }, 100);
@@ -119,7 +119,7 @@ describe('the map layout after zooming', () => {
     for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
 
-  test('zooming scales the positions of nodes and links, while value labels and client markers keep their size and offset @prove', () => {
+  test('node and link positions are scaled, while replica labels and client markers keep their size and offset @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -130,7 +130,7 @@ describe('the map layout after zooming', () => {
         const [before, after] = [whole, closer].map(({ signs }) =>
           signs.find((sign) => sign.host === host),
         );
-        if (!before || !after) throw new Error(`no sign ${host}`);
+        if (!before || !after) throw new Error(`no label for ${host}`);
         expect(after.rect.width).toBe(before.rect.width);
         expect(after.rect.height).toBe(before.rect.height);
         expect(after.valueSize).toBe(before.valueSize);
@@ -141,14 +141,14 @@ describe('the map layout after zooming', () => {
       }
       whole.people.forEach(({ foot, pin }, i) => {
         const is = closer.people[i];
-        if (!is) throw new Error('a person is lost');
+        if (!is) throw new Error('a client is missing after zooming');
         expect(is.foot).toEqual(seenAt(view, whole, foot));
         expect(is.pin.x - is.foot.x).toBeCloseTo(pin.x - foot.x, 6);
         expect(is.pin.y - is.foot.y).toBeCloseTo(pin.y - foot.y, 6);
       });
       whole.cables.forEach((cable, i) => {
         const is = closer.cables[i];
-        if (!is) throw new Error('a cable is lost');
+        if (!is) throw new Error('a link is missing after zooming');
         for (const where of [0, 120, 500, 1000]) {
           const at = seenAt(view, whole, pointOnCable(cable, where));
           expect(distance(pointOnCable(is, where), at)).toBeLessThan(1e-6);
@@ -158,7 +158,7 @@ describe('the map layout after zooming', () => {
     });
   });
 
-  test('shows land exactly where the unzoomed map does @prove', () => {
+  test('land is shown in the same places as on the unzoomed map @prove', () => {
     forAll(anyLayoutIndex, anyView, spot, (index, view, at) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -186,7 +186,7 @@ describe('dragging across a zoomed map to cut links', () => {
       const seen = drawn.map((p) => seenAt(view, whole, p));
       whole.cables.forEach((cable, i) => {
         const is = closer.cables[i];
-        if (!is) throw new Error('a cable is lost');
+        if (!is) throw new Error('a link is missing after zooming');
         const before = crossings(drawn, cable);
         const after = crossings(seen, is);
         expect(after).toHaveLength(before.length);
@@ -237,7 +237,7 @@ describe('dragging across a zoomed map to cut links', () => {
 
 describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
-    'the shading covers the same land and sites at any zoom, for the cut through %s @prove',
+    'the shading covers the same land and sites at any zoom, when the cut links include %s @prove',
     (...fibres) => {
       const cut = new Set(fibres);
       const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
@@ -272,7 +272,7 @@ describe('the map’s shading of each side of a partition', () => {
   );
 });
 
-describe('the labels of a partition’s sides on a zoomed map', () => {
+describe('the labels of a partition’s sides on the zoomable map', () => {
   const cut = new Set(ISLAND);
   const plated = LAYOUTS.map((whole) => {
     const chips = connectedComponents(HOSTS, whole.cables, cut).map((hosts, i) => ({
@@ -291,7 +291,7 @@ describe('the labels of a partition’s sides on a zoomed map', () => {
 
   const platesAt = (index: number): { whole: MapLayout; plates: Plates } => {
     const one = plated[index];
-    if (!one) throw new Error(`no stage ${index}`);
+    if (!one) throw new Error(`no layout ${index}`);
     return one;
   };
 
@@ -365,7 +365,7 @@ describe('keyboard focus on a zoomed map', () => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);
       const rect = layout.signs.find((sign) => sign.host === host)?.rect;
-      if (!rect) throw new Error('no sign');
+      if (!rect) throw new Error('the replica has no label');
       const off = panIntoViewport(layout, rect);
       const next = off ? panned(view, off.x / layout.width, off.y / layout.height) : view;
       const now = zoomedLayout(whole, next).signs.find((sign) => sign.host === host)?.rect;

@@ -129,7 +129,7 @@ test('for random histories, every statement in the explanation of a violation is
   expect(Math.min(...Object.values(told))).toBeGreaterThan(5);
 });
 
-test('every reads-from edge starts at a version that the reading operation returned', () => {
+test('every reads-from edge in a reported violation starts at a version that the reading operation returned', () => {
   let edges = 0;
   for (let seed = 1; seed <= 60; seed++) {
     const ns = Array.from(
@@ -149,7 +149,7 @@ test('every reads-from edge starts at a version that the reading operation retur
   expect(edges).toBeGreaterThan(100);
 });
 
-test('a violation is explained even if its witness names only the first and last of a chain of updates', () => {
+test('a violation is explained even if the checker reports only the first and last of a chain of updates', () => {
   const ns = Array.from({ length: 700 }, (_, at) => (475_140 * (at + 1) * (at + 3)) % 1_000_003);
   const history = historyOf(ns, 7);
   const recordOf = history.operation.bind(history);
@@ -167,7 +167,7 @@ test('a violation is explained even if its witness names only the first and last
   for (const each of found) expect(explainViolation(each, recordOf).contradiction).not.toBeNull();
 });
 
-test('an explanation begins with the operation that revealed the violation', () => {
+test('the explanation of a linearizability violation begins with the operation that revealed it', () => {
   const explained = (records: readonly OperationRecord[]) => {
     const checker = new LinearizabilityChecker();
     const [violation] = eventsOf(records).flatMap((event) => checker.push(event) ?? []);
@@ -191,7 +191,7 @@ test('an explanation begins with the operation that revealed the violation', () 
   expect(explained(declined).contradiction).not.toBeNull();
 });
 
-test('when there are several cycles, the explanation uses the one through the given operation', () => {
+test('when a violation has several ordering cycles, its explanation uses the one through the given operation', () => {
   const step = (from: number, to: number, why: Because['why']): Because => ({ from, to, why });
   const [past, old, seen] = [
     step(0, 1, 'real-time'),
@@ -207,7 +207,7 @@ test('when there are several cycles, the explanation uses the one through the gi
   expect(contradictionOf([past, old], 0)).toBeNull();
   // Operation 7 has an edge into a cycle but is not part of it. It is treated like operation 9, which has no edges.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
-  // When a cycle has two consecutive overwrite edges, the explanation must start with the first one, `old`.
+  // If the cycle has two stale reads (`overwrite` edges) in a row, the explanation starts with the first, `old`.
   const older = step(2, 0, 'overwrite');
   expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
 });
@@ -217,7 +217,7 @@ test.each<[string, Mode]>([
   ['mumbai-island-cut', 'tunable'],
   ['india-dc-cut', 'ap'],
 ])(
-  'every violation in a run with background traffic has a true explanation: %s, %s @prove',
+  'every violation in a run with background traffic has a true explanation (scenario %s, mode %s) @prove',
   (scenario, mode) => {
     const simulation: Simulation = simulated({ scenario, mode, seed: 3 }, 20_000_000);
     const { violations } = simulation.measures();

@@ -100,10 +100,7 @@ describe.each([
 });
 
 describe('a history that is not sequentially consistent, although no single dependency cycle proves it', () => {
-  /**
-   * Builds sessions that are sequentially consistent only if the two writes to key "x" come in one order. The argument
-   * `x` (1 or 2) is the value that must be written last.
-   */
+  /** Builds sessions that are sequentially consistent only if key "x" is last written with the value `x` (1 or 2). */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,
     `w ${key} 2, w ${key}-two 1`,
@@ -166,7 +163,7 @@ test('the verdict is unknown if a read’s value has two possible sources: two w
   }
 });
 
-test('a history with thousands of sessions on one key gets the verdict `unknown` instead of exhausting memory', () => {
+test('a causal consistency check of 6,000 sessions on one key gives the verdict `unknown` instead of exhausting memory', () => {
   const sessions = Array.from({ length: 6000 }, (_, session): WeakModelTransaction => {
     return { session, certain: true, accesses: [{ f: 'write', key: 'x', value: session + 1 }] };
   });

@@ -37,30 +37,30 @@ const without = (
   distorting(({ accesses }) => ({ accesses: accesses.filter((each) => !drop(each, accesses)) }));
 
 const MUTANTS: Readonly<Record<string, readonly [Judge, readonly WeakModel[]]>> = {
-  'drops what is unknown': [
+  'drops operations with an unknown outcome': [
     distorting(({ certain, accesses }) => ({ accesses: certain ? accesses : [] })),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal'],
   ],
-  'takes unknown for done': [
+  'treats unknown outcomes as successes': [
     distorting(({ accesses }) => ({ certain: accesses.length > 0 })),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal', 'read-atomic'],
   ],
-  'takes failed for unknown': [
+  'treats failed writes as possibly applied': [
     distorting(({ accesses }, { id, op, service, outcome }) => {
       if (outcome !== 'failed' || op.f === 'read') return {};
       return { accesses: [...accesses, { f: 'write', key: `${service}/${op.key}`, value: id }] };
     }),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal', 'read-committed'],
   ],
-  'ignores what was there at first': [
+  'ignores reads of the initial value': [
     without(({ f, value }) => f === 'read' && value === null),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal', 'read-atomic'],
   ],
-  'forgets that an update has read': [
+  'ignores the read in a read-modify-write': [
     without(({ f }, all) => f === 'read' && all.length > 1),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal', 'read-atomic'],
   ],
-  'forgets whose session it was': [
+  'puts each operation in its own session': [
     (model, records) =>
       judge(
         model,
@@ -68,7 +68,7 @@ const MUTANTS: Readonly<Record<string, readonly [Judge, readonly WeakModel[]]>> 
       ),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal', 'read-atomic'],
   ],
-  'judges every key alone': [
+  'checks each key separately': [
     (model, records) =>
       ['x', 'y'].every((key) =>
         judge(model, transactionsOfRecords(records.filter(({ op }) => op.key === key))),
@@ -89,7 +89,7 @@ const cases = Object.entries(MUTANTS).flatMap(([name, [mutant, models]]) =>
 );
 
 test.each(cases)(
-  'comparing with a brute-force search exposes a faulty checker (fault: %s; model: %s)',
+  'a brute-force search exposes a faulty checker that %s (consistency model: %s)',
   (_, model, mutant) => {
     const caught = histories.find(
       (records) => mutant(model, records) !== oracleHolds(model, transactionsOfRecords(records)),

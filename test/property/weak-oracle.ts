@@ -29,7 +29,7 @@ function explained(
 ): boolean {
   const writes = (i: number, key: string): readonly Held[] =>
     all[i]!.accesses.filter((each) => each.f === 'write' && each.key === key).map((e) => e.value);
-  /** For each transaction, the [key, writer] pairs that it read from others, or null if it has an impossible read. */
+  /** Each transaction's reads of others' writes, as [key, writer] pairs. Null if one of its reads is impossible. */
   const reads = new Map(there.map((i) => [i, outside(i)]));
   function outside(by: number): readonly (readonly [key: string, from: number])[] | null {
     const own = new Map<string, Held>();

@@ -102,7 +102,7 @@ const ok = (after: number) => () => ({
   reply: { outcome: 'ok', answeredBy: [1] } satisfies Reply,
 });
 
-test('the generated operations do not depend on the service’s replies', () => {
+test('the operations that simulated clients generate do not depend on the service’s replies', () => {
   const configs = [0, 1, 2].map(() => ({ ...CLIENT, retries: 3, workload: CROWD }));
   const asked = (harness: ClientHarness) =>
     harness.runUntil(20_000_000).map(({ id, op, invokedAt }) => ({ id, op, invokedAt }));
@@ -160,7 +160,7 @@ test.each([260_000, 450_000])(
   },
 );
 
-test('a definite failure is retried under the same id, as one operation', () => {
+test('a client retries a failed request under the same id, and the history records one operation', () => {
   const refusedTwice = (_: Request, attempt: number) => ({
     after: 10_000,
     reply: {
@@ -227,7 +227,7 @@ test('a request’s outcome is `unknown`, not `failed`, if any of its attempts g
   expect(late.runUntil(1_000_000)).toMatchObject([{ outcome: 'ok', finishedAt: 115_000 }]);
 });
 
-test('when a client `follows` another, it reads each key that the other wrote successfully, after the configured delay', () => {
+test('a client configured to follow another reads each key that the other wrote successfully, after a set delay', () => {
   const workload = { ...CROWD, readShare: 0.3, blind: true, removeShare: 0.25 };
   const answer = ({ op }: Request) => ({
     after: 10_000,
@@ -259,7 +259,7 @@ test('when a client `follows` another, it reads each key that the other wrote su
   );
 });
 
-test('a busy client drops a new request, and that request still uses up an operation id', () => {
+test('a client with an operation in flight drops a new request, and that request still uses up an operation id', () => {
   const harness = new ClientHarness([CLIENT], ok(100_000));
   const pay = { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } };
   harness.act(5, 0, pay);
@@ -299,7 +299,7 @@ test('a client has at most one operation in flight, under any requests and repli
   });
 });
 
-test('a clone of the clients does not change when the original keeps running', () => {
+test('a clone of the simulated clients does not change when the original keeps running', () => {
   const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(50_000));
   harness.runUntil(2_000_000);
   const clone = harness.clients.clone();

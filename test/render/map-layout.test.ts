@@ -69,7 +69,7 @@ describe.each(VIEWPORTS)(
     const inside = (r: Rect): boolean =>
       r.x >= 0 && r.y >= 0 && r.x + r.width <= width && r.y + r.height <= height;
 
-    test('value labels are in the viewport and overlap no other label, node or link', () => {
+    test('replica labels are in the viewport and overlap no other label, node or link', () => {
       expect(layout.signs).toHaveLength(5);
       for (const sign of layout.signs) {
         expect(inside(sign.rect)).toBe(true);
@@ -87,7 +87,7 @@ describe.each(VIEWPORTS)(
       }
     });
 
-    test('client markers are in the viewport and overlap neither value labels nor each other', () => {
+    test('client markers are in the viewport and overlap neither replica labels nor each other', () => {
       const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
       expect(pins).toHaveLength(2);
       for (const pin of pins) {
@@ -120,12 +120,12 @@ describe.each(VIEWPORTS)(
     });
 
     test.each([
-      ['island city', ISLAND],
-      ['western suburbs', WEST],
-      ['navi mumbai', NAVI],
-      ['two cuts', [...ISLAND, ...NAVI]],
+      ['the island city', ISLAND],
+      ['the western suburbs', WEST],
+      ['Navi Mumbai', NAVI],
+      ['the island city and Navi Mumbai', [...ISLAND, ...NAVI]],
     ])(
-      'with the partition “%s”, the side labels and the quorum counter overlap nothing',
+      'with %s cut off, the labels of the partition’s sides and the quorum counter overlap nothing',
       (_, fibres) => {
         const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
         const chips = parts.map((hosts, i) => ({
@@ -179,10 +179,10 @@ describe.each(VIEWPORTS)(
     });
 
     test.each([
-      ['island city', ISLAND],
-      ['western suburbs', WEST],
-      ['two cuts', [...ISLAND, ...NAVI]],
-    ])('each site lies in the area shaded for its own side of the partition: %s', (_, fibres) => {
+      ['the island city', ISLAND],
+      ['the western suburbs', WEST],
+      ['the island city and Navi Mumbai', [...ISLAND, ...NAVI]],
+    ])('with %s cut off, each site lies in the area shaded for its own side', (_, fibres) => {
       const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
       const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
       const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
@@ -207,7 +207,7 @@ describe.each(VIEWPORTS)(
 const covers = (rings: readonly (readonly Point[])[], p: Point): boolean =>
   rings.filter((ring) => insidePolygon(p, ring)).length % 2 === 1;
 
-test('the map has no side shading when there is no partition', () => {
+test('no area of the map is shaded when there is no partition', () => {
   const texts = Object.keys(MUMBAI.hosts).map((host) => ({
     host,
     name: host,
@@ -242,7 +242,7 @@ test.each([
   [248, false],
   [236, false],
 ])(
-  'on a phone map %i px high, each partition label lies on the side that it names (both sides available: %s)',
+  'on a phone map %i px high, each partition label is placed on the side that it describes (both sides available: %s)',
   (height, alone) => {
     const texts = Object.entries(NAMES['English'] ?? {}).map(([host, [name, shortName]]) => ({
       host,
@@ -380,7 +380,7 @@ test.each([
   [800, 820],
   [1056, 1000],
 ])(
-  'in presenter view at %i x %i, no value label overlaps a cable or another label',
+  'in presenter view at %i x %i, no replica label overlaps a network link or another label',
   (width, height) => {
     for (const names of Object.values(NAMES)) {
       const texts = Object.entries(names).map(([host, [name, shortName]]) => ({

@@ -57,7 +57,7 @@ const recorder = (): { ctx: CanvasRenderingContext2D; calls: Call[] } => {
 const named = (calls: readonly Call[], name: string): Call[] =>
   calls.filter(([called]) => called === name);
 
-test('messages are labelled, except when presenter view shows several maps', () => {
+test('messages on the map are labelled, except when presenter view shows several maps', () => {
   const part = layOut(MUMBAI, { width: 427, height: 325 }, signs, undefined, 'part');
   const dots = [dot({ weight: 'hero', label: 'pay ₹300' })];
   const labelled = [layout, part].map((each) => {
@@ -131,7 +131,7 @@ test('a dropped message is painted only as a cross', () => {
   expect(named(calls, 'globalAlpha=')).toContainEqual(['globalAlpha=', 0.5]);
 });
 
-test('with reduced motion, a message also gets an arrow along its link', () => {
+test('with reduced motion, each message is drawn with an arrow along its link', () => {
   const lines = (still: boolean): number => {
     const { ctx, calls } = recorder();
     paintMessages(ctx, layout, routes, { dots: [dot({})], deaths: [] }, palette, still);
@@ -181,7 +181,7 @@ test('the cross that marks a dropped message fades out after 1.5 s and does not 
   expect(opacity(2650, [dead])).toBeCloseTo(0.5);
   expect(opacity(2800, [dead])).toBeUndefined();
   expect(opacity(9000, [dead])).toBeUndefined();
-  // An id is forgotten once a frame lacks its message, so a later dropped message with that id gets a new cross.
+  // After a frame without message 7, its id is forgotten, so a later message 7 gets a new cross.
   expect(opacity(9100, [])).toBeUndefined();
   expect(opacity(9200, [dead])).toBe(0);
 });
@@ -197,7 +197,7 @@ test('each link shows a cross only for its most recently dropped message', () =>
   expect(crosses.map(({ dot: { id } }) => id)).toEqual([2]);
 });
 
-test('the trail drawn during a link-cutting drag follows the pointer’s path', () => {
+test('the trail drawn during a link-cutting drag is thin at its start, wider afterwards, and the same on every redraw', () => {
   const line = Array.from({ length: 50 }, (_, i) => ({ x: 100 + 6 * i, y: 200 }));
   const draw = (): Call[] => {
     const { ctx, calls } = recorder();

@@ -1,6 +1,6 @@
 /**
- * Tests that a link with many runs of one long scenario is cheap to decode. Counts validation calls, since timings
- * vary.
+ * Tests that a share link is cheap to decode even if it holds many runs of one long scenario. Cost is measured in
+ * validation calls, since timings vary.
  */
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
@@ -18,7 +18,10 @@ vi.mock('valibot', async (original) => {
 
 const TIMELINE_LENGTH = 3000;
 
-/** Encodes a link with a long timeline. `others` adds as many branches and compared runs as allowed. */
+/**
+ * Encodes a share link with a long timeline. If `others` is true, it also has the maximum number of branches and
+ * compared runs.
+ */
 function longLink(name: string, others: boolean): string {
   const scenario: Scenario = {
     ...mumbai,
@@ -72,7 +75,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding a link that holds 18 extra runs of a scenario needs no more validations than a link with one run @prove', () => {
+test('decoding a share link with 18 extra runs of a scenario needs no more validations than one with a single run @prove', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));
@@ -81,7 +84,7 @@ test('decoding a link that holds 18 extra runs of a scenario needs no more valid
   expect(all.value.branches).toHaveLength(BRANCHES_MAX);
 });
 
-test('re-encoding a link and listing its branches serialize each scenario object at most once', () => {
+test('re-encoding a share link and listing its branches serialize each scenario object at most once', () => {
   const { run, ...link } = decoded(longLink('again', true));
   // Mimic `postMessage` from the workers: the main run and its branches are cloned together, and each compared run
   // separately.

@@ -31,12 +31,12 @@ const broken = (): (string | undefined)[] =>
     .filter((caught) => caught !== null)
     .map(({ promise }) => promise);
 
-test(`no property is violated in ${SEEDS} random runs in which reads report their staleness @prove`, () => {
+test(`no correctness property is violated in ${SEEDS} random Dynamo runs in which reads report their staleness @prove`, () => {
   bug.on = false;
   expect(broken()).toEqual([]);
 });
 
-test('when a restarted replica forgets which of its writes were undelivered (injected bug), random runs detect it @prove', () => {
+test('random runs detect the injected bug in which a restarted replica forgets its undelivered writes @prove', () => {
   bug.on = true;
   expect(broken()).toContain('no-older-than-told');
 });

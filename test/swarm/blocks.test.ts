@@ -24,7 +24,7 @@ test.each([
   ['bft', PROVE ? 10_000 : 25],
   ['longest-chain', PROVE ? 2000 : 15],
 ] as const)(
-  'in mode %s, %i random runs violate no property @prove',
+  'in mode %s, %i random runs violate no correctness property @prove',
   { timeout: 900_000 },
   (mode, count) => {
     const failures = seeds(count).flatMap((seed) => {
@@ -68,7 +68,7 @@ test('with f + 1 Byzantine replicas, correct replicas decide different blocks', 
 const isFound = (mode: Mode, property: string, more = {}): boolean =>
   seeds(40).some((seed) => trySeed(seed, profileOf(mode, more), property));
 
-test('detects double voting by a replica that forgets its votes in a crash', () => {
+test('random BFT runs detect double voting by a faulty replica that forgets its votes in a crash', () => {
   const boot = tendermintProtocol.boot.bind(null);
   vi.spyOn(tendermintProtocol, 'boot').mockImplementation((self, config, journal) =>
     boot(
@@ -82,7 +82,7 @@ test('detects double voting by a replica that forgets its votes in a crash', () 
   );
 });
 
-test('most random BFT runs use the `random` equivocation strategy, and some use `split`', () => {
+test('Byzantine replicas equivocate in the `random` pattern in most random BFT runs, and in the `split` pattern in some', () => {
   const drawn = seeds(40).map(
     (seed) => drawRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
   );
@@ -99,20 +99,20 @@ function plantInMiner(after: (state: Parameters<typeof nakamotoProtocol.step>[0]
   });
 }
 
-test('detects a miner that includes a payment in its chain twice', () => {
+test('random longest-chain runs detect a faulty miner that includes a payment in its chain twice', () => {
   plantInMiner(({ chain, mempool }) => {
     for (const request of chain.at(-1)!.block.requests) mempool.set(request.id, request);
   });
   expect(isFound('longest-chain', 'spent-once-in-a-chain')).toBe(true);
 });
 
-test('the property checks detect a faulty miner that switches to a shorter chain', () => {
+test('random longest-chain runs detect a faulty miner that switches to a shorter chain', () => {
   let steps = 0;
   plantInMiner(({ chain }) => void (++steps === 500 && chain.splice(-2)));
   expect(isFound('longest-chain', 'longer-chains-only')).toBe(true);
 });
 
-test('a chain whose payments exceed the balance counts as overspent', () => {
+test('replaying a blockchain counts a payment that exceeds the balance as overspent, and does not apply it', () => {
   const requests = [1, 2].map(
     (id) =>
       ({

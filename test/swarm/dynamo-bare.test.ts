@@ -89,12 +89,12 @@ function runAndHeal(seed: number, given: Partial<DynamoConfig>, crashes: boolean
 const NONE = { differing: [], hints: 0 };
 
 test.each([
-  { means: 'anti-entropy and hints', given: {}, crashes: true },
+  { means: 'anti-entropy and hinted handoff', given: {}, crashes: true },
   { means: 'anti-entropy alone', given: { hintedHandoff: false }, crashes: true },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
-  { means: 'hints alone', given: { antiEntropyInterval: 0 }, crashes: false },
+  { means: 'hinted handoff alone', given: { antiEntropyInterval: 0 }, crashes: false },
 ])(
-  'after the faults heal, replicas converge on the newest write by means of $means @prove',
+  'after random faults heal, Dynamo replicas converge on the newest write by means of $means @prove',
   ({ given, crashes }) => {
     for (const seed of SEEDS) {
       const { nodes, owed } = runAndHeal(seed, given, crashes);
@@ -110,7 +110,7 @@ test.each([
   },
 );
 
-test('the convergence check detects an injected bug that drops a hint before its target replica acknowledges it @prove', () => {
+test('the convergence check detects an injected bug that drops a Dynamo hint before its target acknowledges it @prove', () => {
   const owing = SEEDS.filter((seed) => {
     const given = { antiEntropyInterval: 0, bug: 'hint-dropped-before-ack' } as const;
     return runAndHeal(seed, given, false).owed.differing.length > 0;

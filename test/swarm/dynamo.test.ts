@@ -15,15 +15,16 @@ vi.setConfig({ testTimeout: 600_000 });
 const NONE = { differing: [], hints: 0 };
 
 test.each<{ means: string; knobs: Knobs }>([
-  { means: 'hints and anti-entropy', knobs: { dynamo: {}, crashes: true } },
+  { means: 'hinted handoff and anti-entropy', knobs: { dynamo: {}, crashes: true } },
   {
     means: 'anti-entropy alone',
-    // Run four rounds a second to converge in time: each round syncs with only one peer and may be lost.
+    // Anti-entropy must run often to converge in time: each round syncs with only one peer, and its messages may be
+    // lost.
     knobs: { dynamo: { hintedHandoff: false, antiEntropyInterval: 250_000 }, crashes: true },
   },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
-  { means: 'hints alone', knobs: { dynamo: { antiEntropyInterval: 0 }, crashes: false } },
-])(`replicas converge using $means in ${SEEDS} random runs with faults @prove`, ({ knobs }) => {
+  { means: 'hinted handoff only', knobs: { dynamo: { antiEntropyInterval: 0 }, crashes: false } },
+])(`Dynamo converges using $means in ${SEEDS} random runs with faults @prove`, ({ knobs }) => {
   const seen = { ok: 0, failed: 0, unknown: 0, lost: 0 };
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const simulation = runRandomDynamo(seed, knobs);

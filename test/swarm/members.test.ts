@@ -23,7 +23,7 @@ const broken = (weather: Profile['weather']): number[] =>
     trySeed(seed, { ...PROFILE, weather }, 'members-change'),
   );
 
-test('the last requested membership eventually takes effect, with no change left incomplete @prove', () => {
+test('in random Raft runs, the last requested membership eventually takes effect, with no change left incomplete @prove', () => {
   operator.ignored = false;
   expect(broken({})).toEqual([]);
   expect(broken({ crash: 0, pause: 0 })).toEqual([]);

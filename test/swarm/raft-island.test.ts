@@ -39,7 +39,7 @@ const check = (simulation: Simulation, client: string): OperationRecord => {
 };
 
 test.each(SEEDS)(
-  'with seed %i, replicas agree at first; during a partition, the southern side refuses requests and the northern commits',
+  'with seed %i, the minority side of a partitioned Raft cluster refuses a payment and the majority side commits one',
   (seed) => {
     const simulation = start(seed);
     const [leader = -1, ...others] = leaders(simulation);

@@ -60,7 +60,7 @@ function report(name: string, totals: object): void {
   if (PROVE) console.log(`${name}, ${SEEDS.length} schedules: ${JSON.stringify(totals)}`);
 }
 
-describe('random Raft runs with log shipping and forced takeovers', () => {
+describe('random Raft runs with log shipping and forced failovers (takeovers)', () => {
   function drawn(seed: number): SwarmRun {
     const dice = new Dice(seed, 20);
     const run = withLearners(seed, dice, { transfers: dice.oneOf([0, 5 * S]) });
@@ -97,7 +97,7 @@ describe('random Raft runs with log shipping and forced takeovers', () => {
       .size === 1;
 
   test(
-    'the reported lost writes are exactly the acknowledged payments missing from the final ledgers, and replicas converge @prove',
+    'the reported lost writes are exactly the acknowledged payments missing from the final ledgers @prove',
     () => {
       const totals = { lost: 0, runsWithLoss: 0, ofThoseBehindSnapshot: 0, splitBrains: 0 };
       for (const seed of SEEDS) {
@@ -156,7 +156,7 @@ describe('random Raft runs with log shipping and forced takeovers', () => {
     TIMEOUT,
   );
 
-  test('Raft’s safety invariants are checked in runs with planned leadership transfers, but not with forced takeovers', () => {
+  test('Raft’s safety invariants are not checked in these runs, unlike in runs with only planned leadership transfers', () => {
     expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
     const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
     expect(promises.map(({ name }) => name)).toContain('leader-completeness');
@@ -201,7 +201,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
   );
 
   test(
-    'with an injected bug that lets a transfer’s target lead without an election, the election safety check fails',
+    'the election safety check detects an injected bug in which a transfer’s target becomes leader without an election',
     () => {
       const usurps: Tamper = (input) =>
         input.kind === 'transfer'
@@ -213,7 +213,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
   );
 });
 
-describe('Raft reads served from a replica’s local state, checked from the client history alone', () => {
+describe('Raft reads served from a replica’s local state, in random runs', () => {
   /** Generates a random run with local reads, clock offsets but no drift, and clients that move between replicas. */
   function drawn(seed: number, settings: object): SwarmRun {
     const dice = new Dice(seed, 22);

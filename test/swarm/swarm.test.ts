@@ -64,14 +64,14 @@ const QUICK = [
 ];
 
 // Only with PROVE=1, since `npm test` already does random runs with new seeds for each commit.
-test.runIf(PROVE)(`no checked property is violated in ${SEEDS} random runs`, () => {
+test.runIf(PROVE)(`no correctness property is violated in ${SEEDS} random runs`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const caught = trySeed(seed, DEFAULT_PROFILE);
     expect([seed, caught?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`${MERGED} random runs with CRDT lists, texts and counters violate no property @prove`, () => {
+test(`${MERGED} random runs with CRDT lists, texts and counters violate no correctness property @prove`, () => {
   for (let seed = 1; seed <= MERGED; seed++) {
     expect([seed, trySeed(seed, MERGING)?.promise]).toEqual([seed, undefined]);
   }
@@ -105,7 +105,7 @@ test('random SERIAL runs are valid, have contention, and keep sending requests a
   );
 });
 
-test('randomly generated runs are valid, and every checked property applies to at least one of them @prove', () => {
+test('randomly generated runs are valid, and every correctness property applies to at least one of them @prove', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;
@@ -131,7 +131,7 @@ test('randomly generated runs are valid, and every checked property applies to a
   expect([...given].toSorted()).toEqual(SWARM_PROPERTIES.map(({ name }) => name).toSorted());
 });
 
-test('the fresh-reads property applies only when read and write quorums overlap across all regions', () => {
+test('reads are checked for freshness only when read and write quorums overlap across all regions', () => {
   // `applies` says whether the property is checked for a given consistency level. It uses strict quorums, correct
   // clocks and no retries, so that nothing else can rule the property out.
   const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
@@ -171,7 +171,7 @@ test.each(SOUGHT.map((bug) => [bug.name, bug] as const))(
   },
 );
 
-test('shrinking leaves a minimal set of faults that still violates the same property', () => {
+test('shrinking a failing random run leaves a minimal set of faults that still violates the same property', () => {
   const { profile } = BUGS.find(({ name }) => name === 'majority-of-reachable')!;
   let seed = 1;
   let caught = trySeed(seed, profile);

@@ -12,11 +12,11 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const SEEDS = process.env['PROVE'] ? 2000 : 6;
 const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 
-test(`no property is violated in ${SEEDS} random runs, each with 200 faults that target a single message @prove`, () => {
+test(`no correctness property is violated in ${SEEDS} random runs, each with 200 faults that target a single message @prove`, () => {
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
-  // A fault has no effect (`inVain`) if its target message is never sent. More than 30 of the 200 must hit one.
+  // More than 30 of the 200 faults must hit a message. `inVain` lists those whose target was never sent.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 
@@ -28,7 +28,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'without client retries, random runs find the bug %s only when faults target individual messages @prove',
+  'without client retries, random runs find the injected bug %s only when faults target individual messages @prove',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

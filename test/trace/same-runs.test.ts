@@ -26,7 +26,7 @@ function digestOf(seed: number): string {
   return createHash('sha256').update(serialized).digest('hex').slice(0, 16);
 }
 
-test('seeded random runs match their recorded digests', async () => {
+test('the trace, history and metrics of seeded random runs match their recorded hashes', async () => {
   const isWhole = process.env['PROVE'] !== undefined;
   const seeds = Array.from({ length: isWhole ? ALL : DAILY }, (_, i) => i + 1);
   const lines = seeds.map((seed) => `${seed} ${digestOf(seed)}`);

@@ -19,7 +19,7 @@ function log(terms: readonly number[], commitIndex: number, from = 0): RaftInspe
   };
 }
 
-test('classifies each log cell as committed, uncommitted, conflicting or missing', () => {
+test('the Raft log view classifies each replica’s entry at each index as committed, uncommitted, conflicting or missing', () => {
   // The leader of term 1 appended entry 3 without replicating it; term 2 has a different entry 3.
   const logs = [log([0, 1, 1, 1], 2), log([0, 1, 1, 2, 2], 3), log([0, 1, 1], 2), null];
   const rows = alignedLogs(logs, 1, 4).map((row) => row?.map(({ state }) => state) ?? null);

@@ -25,14 +25,14 @@ function rowsOf(interventions: Intervention[]): [string, number, number][] {
   );
 }
 
-test('during a partition, the answered-requests table counts each request of a moving client on the side where it was made', () => {
+test('if a client moves during a partition, the availability table counts each request on the side it was sent from', () => {
   expect(rowsOf([CUT, ...ROAMING])).toEqual([
     ['South', 0, 2],
     ['North', 2, 2],
   ]);
 });
 
-test('after a client moves, the table of answered requests lists its new site even before it sends a request there', () => {
+test('the availability table lists a client’s new site as soon as it moves, before it sends a request there', () => {
   const carried = { kind: 'move', at: 2 * SECOND, client: 'asha', host: 'vashi' } as const;
   expect(rowsOf([carried])).toEqual([
     ['Vashi', 0, 0],
@@ -45,7 +45,7 @@ test('after a client moves, the table of answered requests lists its new site ev
   ]);
 });
 
-test('without a partition, the table of answered requests counts each operation at the site where it was invoked', () => {
+test('without a partition, the availability table counts each operation at the site where it was invoked', () => {
   expect(rowsOf(ROAMING)).toEqual([
     ['Churchgate', 2, 2],
     ['Andheri', 0, 0],
@@ -53,7 +53,7 @@ test('without a partition, the table of answered requests counts each operation 
   ]);
 });
 
-test('when a client’s site has no replica, the client is counted on the partition side of the replica that serves it', () => {
+test('the availability table counts a client with no local replica on the partition side of the replica that serves it', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

@@ -36,7 +36,7 @@ it('the blockchain view shows each side of a partition as a separate fork from t
   }
 });
 
-it('after a partition heals, the losing fork is briefly shown as discarded, and only clients who paid on it are marked stale @prove', () => {
+it('after a partition heals, the blockchain view shows the losing fork as discarded for a while @prove', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
@@ -51,7 +51,7 @@ it('after a partition heals, the losing fork is briefly shown as discarded, and 
   );
 });
 
-it('the blockchain view shows groups of replicas that cannot reach each other separately, and omits the Byzantine replica', () => {
+it('the blockchain view has a separate row for each isolated group of replicas, and omits the Byzantine replica', () => {
   const acts = [
     { ...ONLY_THROUGH_MUMBAI, at: 1 } as Intervention,
     pay(SECOND, 'kabir', 400),

@@ -14,7 +14,7 @@ import { runOf, SECOND, simulated } from '../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
-/** The map's value labels by site, `seconds` into a run whose north is partitioned from 20 to 40 s. */
+/** The map's value labels by host, `seconds` into a run in which the north is cut off from 20 s to 40 s. */
 async function signsAt(name: string, seconds: number, language: Language = 'en') {
   const run = runOf(TRAINS.runs[name]!);
   const simulation = simulated(run, seconds * SECOND);
@@ -28,7 +28,7 @@ async function signsAt(name: string, seconds: number, language: Language = 'en')
 }
 
 test.each(LANGUAGE_CHOICES)(
-  '$name: a CP departure board on the minority side shows “Wait” until the partition heals',
+  'in $name, a train departure board in CP mode shows “Wait” on the minority side until the partition heals',
   async ({ id }) => {
     const { borivali, andheri, dadar } = await signsAt('cut-cp', 30, id);
     const wait = { en: 'Wait', 'hi-Latn': 'Rukiye', hi: 'रुकिए' }[id];
@@ -42,7 +42,7 @@ test.each(LANGUAGE_CHOICES)(
   },
 );
 
-test('a departure board that is cut off shows its stale value, and also the value’s age if the mode reports one', async () => {
+test('a train departure board that is cut off shows its stale value, and also the value’s age if the mode reports one', async () => {
   const guess = await signsAt('cut-ap', 30);
   expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
   expect(guess['borivali']).not.toHaveProperty('age');
@@ -54,7 +54,7 @@ test('a departure board that is cut off shows its stale value, and also the valu
   expect(dark['borivali']!.value).toBe('Wait');
 });
 
-test('under bounded staleness, both sides of a partition answer locally until the bound expires, then must refuse', () => {
+test('under bounded staleness, both sides of a partition answer locally until the bound is exceeded, then refuse', () => {
   const run = runOf(TRAINS.runs['cut-dark']!);
   const simulation = createSimulation(run);
   const statementsAt = (seconds: number) => {
@@ -66,7 +66,7 @@ test('under bounded staleness, both sides of a partition answer locally until th
 });
 
 test.each(LANGUAGE_CHOICES)(
-  'in the language $name, a departure board shows platform number 0 (unassigned) as “not yet”',
+  'in $name, a train departure board shows platform number 0 (unassigned) as “not yet”',
   async ({ id }) => {
     const words = await wordsAbout(await loadWords(id), id, 'platform');
     const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];

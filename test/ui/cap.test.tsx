@@ -19,7 +19,7 @@ const verdictFor = (card: HTMLElement, term: string): string | undefined =>
   [...within(card).getByText(term).closest('div')!.querySelectorAll('dd')].at(-1)?.textContent;
 
 describe('the UI’s explanation of CAP and the modes', () => {
-  it('labels each mode button with its name and then a short description', async () => {
+  it('each mode button shows the mode’s name and then a short description', async () => {
     await renderApp({ free: true });
     const modes = within(get.group(/^Mode/)).getAllByRole('radio');
     expect(modes.map((one) => one.closest('label')?.textContent)).toEqual([
@@ -29,7 +29,7 @@ describe('the UI’s explanation of CAP and the modes', () => {
     ]);
   });
 
-  it('opens from the mode selector, and gives no verdict on consistency or availability before the first request', async () => {
+  it('the “What is CAP?” dialog gives no verdict on consistency or availability before the first request', async () => {
     await renderApp({ free: true });
     const card = await openCard();
     expect(verdictFor(card, 'Consistency')).toBe('This run: no answers yet.');
@@ -37,7 +37,7 @@ describe('the UI’s explanation of CAP and the modes', () => {
     expect(verdictFor(card, 'Partition tolerance')).toBe('This run: no partition now.');
   });
 
-  it('reports lost availability under CP and lost consistency under AP @prove', async () => {
+  it('during a partition, the “What is CAP?” dialog reports lost availability under CP and lost consistency under AP @prove', async () => {
     const house = await played('cp');
     const { answered, closed } = house.state().slice.formal.total;
     expect([answered, closed]).toEqual([1, 2]);
@@ -63,7 +63,7 @@ describe('switching the consistency mode', () => {
   const replayNoticeCount = (house: RenderedApp): number =>
     screen.queryAllByText(house.words.free.replaying, { ignore: '.caption *' }).length;
 
-  it('a notice that the run was replayed stays visible until the user’s next intervention @prove', async () => {
+  it('a notice that the run was replayed stays visible until the user’s next action @prove', async () => {
     const house = await played('cp');
     expect(replayNoticeCount(house)).toBe(0);
     fireEvent.click(get.radio(/^AP/));
@@ -74,7 +74,7 @@ describe('switching the consistency mode', () => {
     expect(replayNoticeCount(house)).toBe(0);
   });
 
-  it('shows no replay notice if there were no interventions @prove', async () => {
+  it('no notice that the run was replayed appears if the user has not yet injected a fault or sent a request @prove', async () => {
     const fresh = await played('cp', []);
     fireEvent.click(get.radio(/^AP/));
     fresh.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);

@@ -71,7 +71,7 @@ const CITIES: readonly Place[] = [
   ['bengaluru', 77.59, 12.97],
 ];
 
-describe('how the caption names the sides of a partition', () => {
+describe('how the map’s caption names the sides of a partition', () => {
   test('when one or two cities are cut off, the caption names them', () => {
     const five = ring(CITIES);
     expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).says).toBe(
@@ -100,7 +100,7 @@ describe('how the caption names the sides of a partition', () => {
 });
 
 test.each([en, hiLatn, hi])(
-  'during the guided intro, the label of each side of a partition reserves width for its longest status text',
+  'during the guided intro, each partition side’s label reserves width for its longest status text (language %#)',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
     for (const { room } of mapModel(words, { ...state, openingStep: 'parted' }, [], false).chips) {
@@ -142,7 +142,7 @@ test('on the map, a host that has no replica is labelled “no replica” and is
   ]);
 });
 
-test('a second host at a site is labelled with its own id', () => {
+test('on the map, a second host at a site is labelled with its own id', () => {
   const hosts = [...mumbai.hosts, { id: 'night-shift', site: 'andheri' }];
   const { state } = pageOf({ ...mumbai, hosts }, []);
   const names = mapModel(en, state, [], false).signs.map(({ name }) => name);
@@ -158,7 +158,7 @@ test('when a city hosts both a saga coordinator and a database, its map label sh
   expect(citySigns(en, signs, { mumbai: ['app', 'database'] })[0]!.value).toBe('₹100');
 });
 
-test('a host that no service uses is labelled as having no replica', () => {
+test('on the map, a host that no service uses is labelled as having no replica', () => {
   const hosts = [...mumbai.hosts, { id: 'spare', site: 'andheri' }];
   const { state } = pageOf({ ...mumbai, hosts }, []);
   const values = mapModel(en, state, [], false).signs.map(({ value }) => value);
@@ -173,7 +173,7 @@ test('the map is redrawn when only a replica’s role or lag has changed', () =>
   expect(stable(after)).toBe(after);
 });
 
-test('the caption reports an isolated site that has no replica, even if all replicas are connected', () => {
+test('the map’s caption reports an isolated site that has no replica, even if all replicas are connected', () => {
   const { state, says } = pageOf(india, ['indore-mumbai']);
   expect(says).toBe('Indore is cut off. Whoever is there reaches no replica.');
   expect(liveText(en, state)).toBe(says);
@@ -205,7 +205,7 @@ describe('whether a side of a partition has a majority depends only on its votin
     ]);
   });
 
-  test('the caption counts only crashed replicas that are voters', () => {
+  test('after crashes, the map’s caption counts only voters among the working replicas', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     expect(pageOf(scenario, [], ['chennaix', 'chennaiy']).says).toMatch(
       /: 3 of 3 replicas with a vote work\.$/,
@@ -242,10 +242,10 @@ describe('shading the map by partition side', () => {
   };
 
   test.each([
-    ['cities', ring(CITIES), countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
-    ['racks', inRacks, countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
-    ['places of one city', ring(METRO), atlasOf, ['worli-bkc', 'thane-worli']],
-  ])('puts every host in its own side’s area: %s', (_, scenario, drawn, fibres) => {
+    ['five cities', ring(CITIES), countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
+    ['racks in three cities', inRacks, countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
+    ['sites in one city', ring(METRO), atlasOf, ['worli-bkc', 'thane-worli']],
+  ])('puts every host in its own side’s area, on a map of %s', (_, scenario, drawn, fibres) => {
     const atlas = drawn(scenario);
     const { state } = pageOf(scenario, fibres);
     const model = mapModel(en, state, [], false, atlas);

@@ -28,9 +28,9 @@ test('dragging a client onto a city picks a replica there, preferring the client
   expect(hostAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
 });
 
-test('when a client moves back home, the notice names the client’s own site, even if its usual replica is elsewhere', () => {
+test('when a client moves back to its home site, the status message names that site, even if its replica is elsewhere', () => {
   const lata = india.clients.find(({ site }) => site === 'indore');
-  if (!lata) throw new Error('nobody lives in Indore');
+  if (!lata) throw new Error('the India scenario has no client in Indore');
   const context = faultTextContext(en, hands, india);
   const move = (host: string) => ({ kind: 'move', client: lata.id, host }) as const;
   expect(interventionStatusText(context, 'done', move(lata.host))).toBe(
@@ -51,7 +51,7 @@ test('when a client moves back home, the notice names the client’s own site, e
 
 test('a client’s home site comes from the scenario, even if the guided intro has a client of that name', () => {
   const [asha, ravi] = mumbai.clients;
-  if (!asha || !ravi) throw new Error('the stage has two phones');
+  if (!asha || !ravi) throw new Error('the Mumbai scenario must have two clients');
   expect([homeOf(en, asha), homeOf(en, ravi)]).toEqual(['Churchgate', 'Andheri']);
   const { lon: _lon, lat: _lat, ...other } = asha;
   expect(homeOf(en, { ...other, site: 'vashi', host: 'vashi' })).toBe('Vashi');

@@ -37,7 +37,7 @@ test.each([
   ['hi-Latn', 'Dono taraf available: AP (100 %) · Linearizable: CP · Sabse tez: AP (3 ms)'],
   ['hi', 'दोनों तरफ़ available: AP (100 %) · Linearizable: CP · सबसे तेज़: AP (3 ms)'],
 ] as const)(
-  'the comparison headline does not depend on the order of the compared runs, in %s',
+  'the headline of a side-by-side comparison does not depend on the order of the runs (language %s)',
   async (language, text) => {
     const systems = played(['cp', 'ap'], 20, { scenario: 'mumbai-island-cut' });
     expect(await headline(systems, language)).toBe(text);
@@ -52,12 +52,12 @@ test('the comparison headline shows the share of requests answered if no run is 
   );
 });
 
-test('if only one side of a partition has had requests, the comparison headline does not claim availability “on both sides”', async () => {
+test('the comparison headline does not say “available on both sides” if only one side of a partition has had requests', async () => {
   const systems = played(['cp', 'ap'], 7, { interventions: [CUT, pay(5 * SECOND, 'ravi', 300)] });
   expect(await headline(systems)).toMatch(/^Available: CP, AP \(1\/1\) · /);
 });
 
-test('the headline reports convergence instead of linearizability for mergeable data', async () => {
+test('the comparison headline reports convergence instead of linearizability for CRDT data', async () => {
   const [likes] = played(['ap'], 5, { scenario: 'merging' });
   const behind = { ...likes!, slice: { ...likes!.slice, agree: false } };
   const converged = { ...likes!, slice: { ...likes!.slice, agree: true } };

@@ -88,7 +88,7 @@ test('for a linearizable run with lost writes, the comparison view explains that
   expect(verdict!.closest('.lane-group')).toHaveTextContent('No answer reveals the lost writes');
 });
 
-test('an intervention applies to all compared runs @prove', async () => {
+test('a partition or payment that the user triggers applies to all compared runs @prove', async () => {
   const house = await compared();
   press('1');
   house.until(({ playhead }) => playhead > 4_000_000);
@@ -112,7 +112,7 @@ test('an intervention applies to all compared runs @prove', async () => {
   system(2).getByRole('button', { name: /^Not linearizable/ });
 });
 
-test('each compared run shows a progress bar while it catches up @prove', async () => {
+test('each compared run shows a progress bar while it catches up with the main run @prove', async () => {
   // Delays the worker messages of the other compared runs beyond the end of the test.
   const house = await compared({ besideFrames: 100_000 });
   const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
@@ -140,7 +140,7 @@ test('with background traffic, a comparison of three runs re-renders at most fiv
   screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
 });
 
-test('each compared run has its own mode and dialogs @prove', async () => {
+test('each run in a side-by-side comparison has its own mode selector and dialogs @prove', async () => {
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
   const { buttons, verdict } = house.words;
@@ -188,7 +188,7 @@ test('custom R and W apply only to the Tunable run, not to the compared AP run @
   });
 });
 
-test('custom R and W are restored in any compared run that is switched to Tunable @prove', async () => {
+test('the user’s custom R and W apply to any compared run that is switched to Tunable mode @prove', async () => {
   const house = await tunedComparison();
   const expectNumbersBack = (n: number, of: number): void => {
     const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
@@ -236,7 +236,7 @@ test('“Repair all” heals a fault that exists only in a compared run @prove',
   expect(repair).toBeDisabled();
 });
 
-test('comparing two branches of one run describes how their interventions differ @prove', async () => {
+test('comparing a run with the same run without its partition says that only the user’s actions differ @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');

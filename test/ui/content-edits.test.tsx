@@ -30,7 +30,7 @@ function send(sheet: HTMLElement, label: string, text: string): void {
   fireEvent.submit(field);
 }
 
-test('a list item removed during a partition is removed on all replicas after the repair @prove', async () => {
+test('a list item removed during a partition is removed on all replicas after the partition heals @prove', async () => {
   const house = await lookAt('list');
   const steady = stableMapSummary();
   const empty = steady(house.state().slice);
@@ -67,7 +67,7 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });
 
-test('in a shared text, a client’s new text is inserted after the last text that the same client wrote @prove', async () => {
+test('in a shared document, a client’s new text is inserted after that client’s previous text @prove', async () => {
   const house = await lookAt('page');
   const meera = await sheetOf('Meera');
   for (const text of ['दीये', 'and sweets']) {
@@ -81,7 +81,7 @@ test('in a shared text, a client’s new text is inserted after the last text th
   await waitFor(() => expect(meera).toHaveTextContent('Failed · size limit reached'));
 });
 
-test('the user resolves conflicting list versions by removing an item, which merges the rest @prove', async () => {
+test('removing an item from conflicting versions of a list merges them into one list without that item @prove', async () => {
   const house = await lookAt('list');
   const { actions } = house;
   act(() => actions.tune([{ path: 'strategy', value: 'decided-by-hand' }]));

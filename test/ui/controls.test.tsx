@@ -41,7 +41,7 @@ function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
 }
 
-it('clicking an overdraft on the scoreboard opens a list of the payments that caused it @prove', async () => {
+it('in the wallet case study, clicking the overdrawn amount opens a list of the payments that caused it @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -71,7 +71,7 @@ it('clicking an overdraft on the scoreboard opens a list of the payments that ca
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('the dashboard reports an overdrawn wallet after its replicas merge, but not when the run is switched to CP @prove', async () => {
+it('the dashboard reports a wallet as overdrawn after its replicas merge, and clears that report in CP mode @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -88,7 +88,7 @@ it('the dashboard reports an overdrawn wallet after its replicas merge, but not 
   await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
 
-it('the M key cycles through the case study’s strategy options @prove', async () => {
+it('the M key switches the wallet case study to its next conflict-handling strategy, last-write-wins @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -136,7 +136,7 @@ it('the Reconciliation panel accounts for the difference between payments and ba
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('the UPI case study does not check linearizability, and shows that “Refund on timeout” creates ₹300 instead of ₹0 @prove', async () => {
+it('in the UPI payments case study, the injected bug “Refund on timeout” creates ₹300 out of nothing @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -183,7 +183,7 @@ it('the user can change a case study’s setting and compare its options side by
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('a case study offers its modes and a strategy in one row of controls, and shows N, R and W only in Tunable mode @prove', async () => {
+it('the trains case study offers CP, AP, Tunable and bounded staleness, and shows N, R and W only in Tunable mode @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
@@ -239,7 +239,7 @@ it('the network delay slider can be set to “No delay” @prove', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study offers its own payment amounts, and editing the cost of one refused request updates the total cost @prove', async () => {
+it('a case study offers its own payment amounts, and its total cost uses the cost per refusal that the user enters @prove', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

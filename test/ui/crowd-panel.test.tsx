@@ -29,7 +29,7 @@ it('the overload panel counts the requests refused for overload and lists them o
   await find.dialog('Service time and overload');
 });
 
-it('the traffic control shows the chosen level at once, before the replay finishes @prove', async () => {
+it('the background traffic control shows the chosen level at once, before the run has been replayed with it @prove', async () => {
   const house = await renderApp({ free: true, traffic: true });
   const levels = within(screen.getByRole('radiogroup', { name: 'Traffic' }));
   expect(levels.getByRole('radio', { name: 'Light' })).toBeChecked();

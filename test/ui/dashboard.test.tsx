@@ -82,13 +82,13 @@ const verdictOf = ({ consistency }: RunReport): string =>
 describe.each([
   ['mumbai', ISLAND],
   ['india', DELHI],
-])('the dashboard during a partition of %s', (scenario, fibres) => {
+])('the dashboard during a partition in the %s scenario', (scenario, fibres) => {
   test.each([
     ['cp', 'ap'],
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'in mode %s, the dashboard’s figures match `simulate --json`, and its comparison lines match the same run in mode %s @prove',
+    'in mode %s, the figures match the CLI’s `simulate --json`, and the dashed chart lines show the same run in mode %s @prove',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -153,7 +153,7 @@ test('after a partition heals, the dashboard restarts its availability count @pr
   ]);
 });
 
-test('a low availability percentage is labelled as the share of requests answered, followed by “so unavailable” @prove', async () => {
+test('the dashboard calls a site unavailable if it answered only some of its requests @prove', async () => {
   const interventions: Intervention[] = [{ kind: 'crash', at: ms(2000), host: 'vashi' }];
   await pausedAt(20_000, { mode: 'ap', interventions });
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
@@ -195,7 +195,7 @@ test('when writes no longer succeed, the dashboard says that its latency figures
   expect(figures('Availability')[0]).toMatch(/South degraded$/);
 });
 
-test('while a new run is being replayed, the dashboard uses that run’s scenario instead of the previous run’s', async () => {
+test('while a newly opened run is still being simulated, the dashboard names that run’s sites, not the previous run’s', async () => {
   const house = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
   const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
   act(() => house.actions.showRun(run, ms(30_000)));
@@ -280,7 +280,7 @@ test('clicking a chart seeks to that time without rescaling the time axis @prove
   }
 });
 
-test('one checkbox hides the comparison with the other mode (here AP) in both the charts and their table @prove', async () => {
+test('one checkbox hides the AP figures shown beside a CP run, in both the dashboard’s charts and their table @prove', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   click('Table');
   const panel = await find.dialog('The charts as a table');

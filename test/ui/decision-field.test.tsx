@@ -16,7 +16,7 @@ test('a number field in the Decide panel accepts Devanagari digits', () => {
   expect(type('१२')).toHaveBeenCalledWith(12);
 });
 
-test('an integer field rejects a fraction with an error message', () => {
+test('an integer field in the Decide panel rejects a fraction with an error message', () => {
   expect(type('2.5')).not.toHaveBeenCalled();
   expect(screen.getByRole('alert').textContent).toBe('Type a whole number from 1 to 64.');
 });

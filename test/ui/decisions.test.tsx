@@ -1,4 +1,4 @@
-/** Tests the Decisions panel and the strategy grid, with the batch worker running in this process. */
+/** Tests the Decisions panel and the grid that compares a case study's presets. The batch worker runs in-process. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -111,7 +111,7 @@ it('the Decisions panel lists the operator decisions of a scenario file that is 
   await find.button(/^Restore: /);
 });
 
-it('the strategy comparison grid is measured cell by cell, and can be stopped and resumed @prove', async () => {
+it('the table that compares modes across network conditions is measured cell by cell, and can be stopped and resumed @prove', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('whatif', 'Compare all');
   const table = within(within(panel).getByRole('table'));
@@ -152,7 +152,7 @@ it('the strategy comparison grid is measured cell by cell, and can be stopped an
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('the strategy comparison table can check a cell against a metric that the table does not show @prove', async () => {
+it('in the table that compares modes across network conditions, a cell’s target can depend on a hidden metric @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -11,7 +11,7 @@ import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness
 import { renderApp } from './render-app.tsx';
 import { change, click, get } from './user.ts';
 
-it('after a scenario has been run, the editor shows the run’s current settings and interventions @prove', async () => {
+it('after a scenario has been run, the scenario editor shows the settings and faults that the user added during the run @prove', async () => {
   const { house, panel, field, draft } = await renderEditor();
   change(field(en.begin.label), 'cities');
   click(en.begin.open, panel);
@@ -31,7 +31,7 @@ it('after a scenario has been run, the editor shows the run’s current settings
   expect(draft()).toEqual(built);
 });
 
-it('an unsaved draft survives a reload', async () => {
+it('an unsaved draft in the scenario editor survives a page reload', async () => {
   const { house, panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.whole);
   change(field(en.fields.name), 'half-made');
@@ -48,7 +48,7 @@ it('an unsaved draft survives a reload', async () => {
   expect(openAppHarness({ saved: house.theatre.saved }).saved.get('cap-local-draft')).toBe('');
 });
 
-it('the editor works when storage is blocked, full or corrupt', () => {
+it('the scenario editor works when browser storage is blocked, full or corrupt', () => {
   const { app } = openAppHarness();
   const refuses = (): never => {
     throw new DOMException('full', 'QuotaExceededError');
@@ -97,7 +97,7 @@ const withInvalidFields = (scenario: Scenario, what: 'number' | 'string'): strin
   });
 
 it.each(['number', 'string'] as const)(
-  'the editor still renders, and marks the invalid fields, when every %s in the draft is invalid @prove',
+  'the scenario editor still renders, and marks the invalid fields, when every %s in the draft is invalid @prove',
   async (what) => {
     const house = await renderApp({ free: true });
     const plain: Scenario = { ...RICH, invariants: [] };
@@ -120,7 +120,7 @@ it.each(['number', 'string'] as const)(
   },
 );
 
-it('the user’s interventions are added to the draft’s timeline', async () => {
+it('a link cut that the user made during a run appears in the scenario editor’s timeline', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.cut(['harbour']));
   house.until(({ run }) => run.interventions.length === 1);

@@ -15,7 +15,7 @@ import { RICH } from '../links/rich.ts';
 import { renderEditor, unfold } from './editor-harness.tsx';
 import { change, click, get } from './user.ts';
 
-it('a new intervention of each kind is valid in every scenario that supports the kind @prove', () => {
+it('the editor’s default timeline event of each kind is valid in every scenario that supports the kind @prove', () => {
   // upi-evening is skipped: it is just `upi` plus background traffic.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
@@ -34,7 +34,7 @@ it('a new intervention of each kind is valid in every scenario that supports the
   }
 });
 
-it('suggested timeline entries alternate between a partition and its repair', () => {
+it('the timeline events that the scenario editor suggests alternate between a partition and its repair', () => {
   for (const scenario of BUILT_IN) {
     const [cut] = scenario.cuts;
     const first = suggestIntervention({ ...scenario, timeline: [] }, 1_000_000)!;
@@ -47,7 +47,7 @@ it('suggested timeline entries alternate between a partition and its repair', ()
   }
 });
 
-it('every intervention kind can be selected in the timeline, and each selection can be undone @prove', async () => {
+it('every kind of event can be selected in the scenario editor’s timeline, and each selection can be undone @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);
@@ -70,7 +70,7 @@ it('every intervention kind can be selected in the timeline, and each selection 
   expect(draft().timeline).toHaveLength(1);
 });
 
-it('a forced takeover’s delay can be set and cleared, and a leadership transfer has no delay field @prove', async () => {
+it('in the scenario editor, a forced failover’s delay can be set and cleared, and a leadership transfer has no delay field @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
@@ -83,7 +83,7 @@ it('a forced takeover’s delay can be set and cleared, and a leadership transfe
   expect(within(panel).queryByLabelText(en.fields.opensAfter)).toBeNull();
 });
 
-it('typing in one field is a single undo step @prove', async () => {
+it('typing in one field of the scenario editor is a single undo step @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.whole);
   const delay = field(en.fields.detectionDelay);
@@ -99,7 +99,7 @@ it('typing in one field is a single undo step @prove', async () => {
   expect(run).toHaveProperty('disabled', false);
 });
 
-it('a client can be switched between manual control and an automatic workload @prove', async () => {
+it('in the scenario editor, a client can be switched between manual control and an automatic workload @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.clients);
   unfold(panel, 'Asha');
@@ -120,7 +120,7 @@ it('a client can be switched between manual control and an automatic workload @p
   expect(draft().clients).toEqual(before.clients);
 });
 
-it('a host’s clock offset and disk latency can be set and cleared @prove', async () => {
+it('in the scenario editor, a host’s clock offset and disk latency can be set and cleared @prove', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.hosts);
   unfold(panel, 'BKC');
@@ -193,7 +193,7 @@ it('the editor can add a predefined partition (a named cut), rename it, change i
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('a rename to a name that is already taken stays pending, and is applied once the name is free @prove', async () => {
+it('in the scenario editor, renaming a network link to a taken name stays pending until that name is free @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -221,7 +221,7 @@ it('a rename to a name that is already taken stays pending, and is applied once 
   expect(undo).toBeDisabled();
 });
 
-it('clicking a validation error expands its section and focuses the field', async () => {
+it('clicking a validation error in the scenario editor expands its section and focuses the field', async () => {
   const { panel, field } = await renderEditor();
   unfold(panel, en.sections.whole);
   change(field(en.fields.duration), '-1');
@@ -241,7 +241,7 @@ it('clicking a validation error expands its section and focuses the field', asyn
   expect(duration).toHaveValue(-1);
 });
 
-it('removing a site reports the dependent items that were removed with it @prove', async () => {
+it('removing a site in the scenario editor reports the dependent items that were removed with it @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, 'Vashi');
   const remove = en.remove({ what: en.things.sites({ name: 'Vashi' }) });
@@ -279,7 +279,7 @@ it('the editor’s minimap shows all sites and converts between points and coord
   }
 });
 
-it('shows a file-open error next to the draft’s status until the next edit', async () => {
+it('when a file cannot be opened, the scenario editor shows the error until the next edit', async () => {
   const { panel, field, draft } = await renderEditor();
   const before = draft();
   const file = new File(['{"version":1,"name":"<b>"}'], 'absurd.json');

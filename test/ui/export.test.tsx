@@ -39,7 +39,7 @@ async function saved(name: string): Promise<string> {
   return file.text();
 }
 
-it('the exported totals match the numbers on the page @prove', async () => {
+it('the totals exported as CSV match the numbers on the page @prove', async () => {
   const house = await playConflictingRun();
   const rows = new Map(readCsv(await saved('Save the totals')).map((row) => [row[0], row]));
   const value = (name: string): number => Number(rows.get(name)?.[1]);
@@ -79,7 +79,7 @@ it('the exported totals match the numbers on the page @prove', async () => {
   expect(value('convergedAfterMs')).toBeGreaterThan(0);
 });
 
-it('the per-second export matches the charts’ data @prove', async () => {
+it('the per-second CSV export matches the charts’ data @prove', async () => {
   const house = await playConflictingRun();
   const [heads, ...rows] = readCsv(await saved('Save second by second'));
   const sum = (row: readonly (string | undefined)[], ending: string): number =>
@@ -93,7 +93,7 @@ it('the per-second export matches the charts’ data @prove', async () => {
   );
 });
 
-it('in a comparison, the export includes every compared run @prove', async () => {
+it('in a side-by-side comparison, the CSV export includes every compared run @prove', async () => {
   const house = await playConflictingRun();
   const { run } = house.state();
   house.actions.compare([{ run: { ...run, mode: 'cp' }, parked: [] }]);
@@ -144,7 +144,7 @@ it('CSV export preserves commas, quotes and newlines, and escapes spreadsheet fo
   ]);
 });
 
-it('converts CSS colours to a hex colour and a separate opacity', () => {
+it('image export converts CSS colours to a hex colour and a separate opacity', () => {
   expect(paintOf('rgb(21, 32, 42)')).toEqual({ colour: '#15202a', opacity: 1 });
   expect(paintOf('rgba(21, 32, 42, 0.5)')).toEqual({ colour: '#15202a', opacity: 0.5 });
   expect(paintOf('color(srgb 1 0.5 0 / 0.25)')).toEqual({ colour: '#ff8000', opacity: 0.25 });
@@ -153,7 +153,7 @@ it('converts CSS colours to a hex colour and a separate opacity', () => {
   expect(paintOf('url("http://here/#stripes")')).toEqual({ colour: 'url(#stripes)', opacity: 1 });
 });
 
-it('wraps text to the given width without losing words', () => {
+it('image export wraps text to the given width without losing words', () => {
   const text = 'The island city is cut off. The south refuses, the north goes on.';
   const lines = wrapImageText({ text, size: 22, weight: 700 }, 300);
   expect(lines.join(' ')).toBe(text);

@@ -111,7 +111,7 @@ const CASES: readonly Case[] = [
 
 describe('injecting a fault', () => {
   it.each(CASES)(
-    'announces the fault and supports undo and redo: $done @prove',
+    'can be undone and redone, and is announced with the text $done @prove',
     async ({ part, deed: inject, done, nothing, undone }) => {
       const { house, panel } = await opened();
       expect(faults(house)).toEqual(NO_FAULTS);
@@ -196,7 +196,7 @@ describe('the faults panel’s table of which host can reach which', () => {
   });
 });
 
-it('the link table includes the extra packet loss from a storm fault @prove', async () => {
+it('the table of network links adds a storm’s temporary packet loss to the link’s own loss rate @prove', async () => {
   const { house, panel } = await opened();
   click('A cable', panel);
   const cells = (): (string | null)[] => {
@@ -217,7 +217,7 @@ it('the link table includes the extra packet loss from a storm fault @prove', as
   expect(now).toHaveTextContent(/Coast road is in a storm · \d/);
 });
 
-it('a share link encodes every kind of fault and replays to the same trace hash @prove', async () => {
+it('a share link encodes a run with many kinds of injected fault and replays to the same trace hash @prove', async () => {
   const { house } = await opened();
   const { actions } = house;
   const interventions = [
@@ -252,7 +252,7 @@ it('a share link encodes every kind of fault and replays to the same trace hash 
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-it('the fault panel can transfer leadership and force a takeover, and the map’s labels show the result @prove', async () => {
+it('the faults panel can transfer leadership and force a failover, and the map’s labels show the result @prove', async () => {
   const { house, panel } = await opened();
   const leader = () => house.state().slice.leader;
   house.until(() => leader() !== null);

@@ -74,7 +74,7 @@ it('a payment made during a partition shows as Pending and ends as paid @prove',
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('if the payee is credited but a lost reply causes a refund to the payer, the payment view shows that money was created @prove', async () => {
+it('the payment view shows that money was created if a lost reply causes a refund although the payee was credited @prove', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -156,7 +156,7 @@ it.each(['hi-Latn', 'hi'] as const)(
   },
 );
 
-it('displays a user-defined multi-step transaction with its own call and stage names @prove', async () => {
+it('the payment view shows a user-defined multi-step transaction with its own stage and service names @prove', async () => {
   const errors = vi.spyOn(console, 'error');
   const flow = {
     request: 'pay',
@@ -196,7 +196,7 @@ it('displays a user-defined multi-step transaction with its own call and stage n
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // React must not warn of duplicate keys, even if two partition sides share a landmass and fill pattern.
+  // Two partition sides may share a landmass and fill pattern; this must not cause duplicate React keys.
   expect(errors).not.toHaveBeenCalled();
 });
 

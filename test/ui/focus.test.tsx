@@ -12,7 +12,7 @@ async function openSystem(name: string): Promise<RenderedApp> {
   return house;
 }
 
-test('the trains scenario offers look-up and announce actions and no payment wording @prove', async () => {
+test('the trains case study labels reads “Look up” and writes “Announce”, with no payment wording @prove', async () => {
   const house = await openSystem('trains');
   const announce = await find.button(/^Announcer: Announce 11/);
   expect(get.button('Kabir: Look up')).toBeVisible();
@@ -25,7 +25,7 @@ test('the trains scenario offers look-up and announce actions and no payment wor
   expect(document.body.textContent).not.toMatch(/₹|balance/);
 });
 
-test('viewing another service shows its clients without changing the run @prove', async () => {
+test('in a scenario with several services, selecting one shows its clients without changing the run @prove', async () => {
   const house = await openSystem('merging');
   const seats = await screen.findByRole<HTMLOptionElement>('option', { name: 'Seats' });
   const { run } = house.state();

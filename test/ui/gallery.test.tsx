@@ -56,7 +56,7 @@ async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   return panel;
 }
 
-it('opens the gallery by keyboard and loads the chosen case study @prove', async () => {
+it('the gallery of case studies opens by keyboard and loads the chosen one @prove', async () => {
   const user = userEvent.setup();
   const house = await renderApp({ free: true });
   screen.getByRole('link', { name: 'Systems' }).focus();
@@ -70,7 +70,7 @@ it('opens the gallery by keyboard and loads the chosen case study @prove', async
   expect(await find.button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
 });
 
-it('a case study offers one demo at a time, and each demo ends with a link to the next one @prove', async () => {
+it('a case study offers one demo at a time, and each demo ends with a button for the next one @prove', async () => {
   const house = await opened('trains');
   for (const id of ['guess', 'say-how-old']) {
     await userEvent.click(await find.button(says.nextTry));
@@ -119,7 +119,7 @@ it('a case study shows common claims about such systems next to what the run act
   expect(row).toHaveTextContent(/Partitioned so far: 0\sms\.$/);
 });
 
-it('when the user intervenes after a demo, the first undo reverts the intervention and the second reverts the demo @prove', async () => {
+it('when the user heals the network after a demo, the first undo reverts the healing and the second reverts the demo @prove', async () => {
   const house = await opened('trains');
   const { run } = await show(house, 'wait');
   house.actions.repairAll();
@@ -157,7 +157,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('in the trains case study, the `control` demo shows that reads succeed while all writes fail @prove', async () => {
+it('when a demo of the trains case study cuts off the control room, reads succeed but its writes fail @prove', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -176,7 +176,7 @@ it('in the trains case study, the `control` demo shows that reads succeed while 
   await soFar(house, /^The minority side was unavailable/);
 });
 
-it('a demo’s caption shows an outcome only after the reply has arrived @prove', async () => {
+it('a demo’s caption reports a request’s outcome only after the reply has arrived @prove', async () => {
   const house = await opened('trains');
   const refused = trains['try.wait.1'];
   const byHand = () => house.state().slice.operations.find((one) => one.byHand);
@@ -211,7 +211,7 @@ it('after a demo, a client’s Pay button defaults to the payee used in that dem
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('the delivery view shows how far the position lags and jumps back, and shows no position after a refused read @prove', async () => {
+it('the delivery case study shows how far a courier’s position lags or jumps back, and no position after a refused read @prove', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;

@@ -250,13 +250,13 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   },
 };
 
-describe('glossary example runs', () => {
+describe('the glossary’s example simulations', () => {
   it('every entry except RPO and RTO has an example', () => {
     expect(GLOSSARY_TERMS.filter((term) => !ENTRIES[term][2])).toEqual(['rpo', 'rto']);
   });
 
   it.each(Object.entries(CHECKS))(
-    'the example for %s demonstrates that term @prove',
+    'the example for the entry `%s` shows the behaviour that the entry defines @prove',
     (term, check) => {
       expect.hasAssertions();
       check(shownBy(open(term as Term)));

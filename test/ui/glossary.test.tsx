@@ -37,8 +37,8 @@ const linksIn = (root: ParentNode): string[] =>
 const listed = (): string[] => textsOf(screen.queryAllByRole('term'));
 const entry = (name: RegExp) => find.dialog(name);
 
-describe('the glossary panel', () => {
-  it('opens from Learn and filters by name, alternative spelling and definition @prove', async () => {
+describe('the glossary', () => {
+  it('opens from the Learn panel and filters by name, alternative spelling and definition @prove', async () => {
     const { app, run } = await openPage();
     await run(() => app.actions.openPanel('learn'));
     await run(() => get.button(/^Glossary/).click());
@@ -85,7 +85,7 @@ describe('the glossary panel', () => {
     },
   );
 
-  it('auto-linking recognises each entry’s name, except “term” and “log”', () => {
+  it('every entry’s name except “term” and “log” is recognised in text for automatic linking', () => {
     const odd = GLOSSARY_TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
     // Auto-linking deliberately ignores the bare words "term" and "log", because they are also everyday words.
     expect(odd).toEqual(['term', 'log']);
@@ -94,7 +94,7 @@ describe('the glossary panel', () => {
 
 describe('a glossary term in the UI', () => {
   it.each(['en', 'hi'] as const)(
-    'is linked at most once per panel and never inside a control, in %s',
+    'is linked at most once per panel and never inside a control, in the language %s',
     async (language) => {
       const { app, run } = await openPage(language);
       const page = screen.getByRole('main');
@@ -133,7 +133,7 @@ describe('a glossary term in the UI', () => {
     expect(link).toHaveFocus();
   });
 
-  it('pauses playback and shortcuts while its entry is open', async () => {
+  it('pauses playback and disables keyboard shortcuts while its glossary entry is open', async () => {
     const { house } = await openPage();
     await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
     const dialog = await entry(/^Availability/);

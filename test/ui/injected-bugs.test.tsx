@@ -25,7 +25,7 @@ const findBanner = (): HTMLElement | null =>
   screen.queryByRole('complementary', { name: says.frame });
 const settings = (house: RenderedApp) => house.state().run.settings;
 
-it('the bug panel describes every applicable bug, listing the current protocol’s bugs first @prove', async () => {
+it('the bug injection panel describes every applicable bug, listing the current protocol’s bugs first @prove', async () => {
   const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
   // This scenario cannot have datatype-specific or Tendermint bugs.
@@ -100,7 +100,7 @@ it('injecting a Paxos bug enables SERIAL, and the UI no longer claims linearizab
   await screen.findByText('Paxos: linearizable');
 });
 
-it('the injected-bug banner reports a bug in a compared run, and its button removes that bug @prove', async () => {
+it('the injected-bug banner reports a bug in a run shown side by side, and its button removes that bug @prove', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;
   house.settle();
@@ -144,7 +144,7 @@ it('starting the guided intro clears injected bugs', async () => {
   }
 });
 
-it('the bug search opens a failing random run and pauses at its violation @prove', async () => {
+it('the search for a random run that exposes the injected bug opens that run and pauses at its violation @prove', async () => {
   const house = await renderApp({ free: true });
   const { app } = house.theatre;
   const heard: FromTrial[] = [];

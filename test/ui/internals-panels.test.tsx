@@ -172,7 +172,7 @@ describe('the replica inspector', () => {
 });
 
 describe('the “Model and limits” panel', () => {
-  it('lists the current timeouts and the source of each delay @prove', async () => {
+  it('lists the current timeouts and says where each simulated latency figure comes from @prove', async () => {
     const house = await renderFreePlay();
     const card = await open(house, /Model and limits/, 'Model and limits');
     const settings = get.table(/Timeouts/, card);
@@ -203,7 +203,7 @@ describe('the “Model and limits” panel', () => {
     expect(get.dialog('More')).toBeVisible();
   });
 
-  it('can apply the real systems’ default settings as a single step that can be undone @prove', async () => {
+  it('applies the default settings of the real databases (etcd, Dynamo) as one undoable step @prove', async () => {
     const house = await renderFreePlay();
     press('q');
     house.untilAnswered(1);
@@ -238,7 +238,7 @@ describe('the “Model and limits” panel', () => {
     expect(screen.queryByRole('button', { name: /^As shipped/ })).toBeNull();
   });
 
-  it('keeps the user’s own settings when the real systems’ defaults are switched on and off @prove', async () => {
+  it('keeps the user’s own settings when the real databases’ defaults are switched on and off @prove', async () => {
     const house = await renderFreePlay();
     const set = [
       { path: 'services.main.raft.heartbeat', value: 60_000 },
@@ -253,7 +253,7 @@ describe('the “Model and limits” panel', () => {
     expect(house.state().run.settings).toEqual([set[0]]);
   });
 
-  it('hides the “As shipped” (real systems’ defaults) button during the guided intro', async () => {
+  it('hides the “As shipped” (real databases’ defaults) button during the guided intro', async () => {
     const house = await renderApp();
     const card = await house.openPanel('model', 'Model and limits');
     expect(get.table(/^Compared with the original systems/, card)).toBeVisible();

@@ -7,8 +7,8 @@ import { get } from './user.ts';
 
 const button = (name: string | RegExp): HTMLElement => screen.getAllByRole('button', { name })[0]!;
 
-describe('after a button is clicked with a pointer', () => {
-  it('pressing Space toggles playback instead of activating the clicked Pay button again', async () => {
+describe('keyboard shortcuts', () => {
+  it('after a mouse click on Pay, Space toggles playback instead of paying again', async () => {
     const house = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Ravi: pay ₹300'));
@@ -19,7 +19,7 @@ describe('after a button is clicked with a pointer', () => {
     expect(house.state().slice.operations).toHaveLength(1);
   });
 
-  it('Space does not reopen the panel that was just closed', async () => {
+  it('Space does not reopen a panel that was just closed with the mouse', async () => {
     const house = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Share'));
@@ -33,7 +33,7 @@ describe('after a button is clicked with a pointer', () => {
     expect(house.state().playing).toBe(false);
   });
 
-  it('Enter advances the guided intro regardless of which button was clicked @prove', async () => {
+  it('Enter advances the guided intro regardless of which button was last clicked @prove', async () => {
     const house = await renderApp();
     house.until(({ asked }) => asked === 'cut');
     const user = userEvent.setup();

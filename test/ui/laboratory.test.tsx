@@ -46,7 +46,7 @@ function openBench(house: RenderedApp) {
 
 const open = (title: string): void => void fireEvent.click(screen.getByText(title));
 
-it('every published result that the laboratory compares against has a complete, unique label in every language', async () => {
+it('every published result that the experiments panel reproduces has a complete, unique label in every language', async () => {
   for (const { id } of LANGUAGE_CHOICES) {
     const words = await loadLaboratory(id);
     expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((one) => one.id));
@@ -64,7 +64,7 @@ it('every published result that the laboratory compares against has a complete, 
   }
 });
 
-it('the laboratory panel formats published figures as the papers print them', () => {
+it('the experiments panel formats published figures as the papers print them', () => {
   const printed = EXPERIMENTS.flatMap(({ published }) =>
     published.map((row) => printedText(says, row, row.value).replace('\u00a0', ' ')),
   );
@@ -73,7 +73,7 @@ it('the laboratory panel formats published figures as the papers print them', ()
   );
 });
 
-it('the laboratory panel runs an experiment to completion and shows its results next to the published ones @prove', async () => {
+it('the experiments panel runs an experiment to completion and shows its results next to the published ones @prove', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
   await house.openPanel('laboratory', says.title);
@@ -95,7 +95,7 @@ it('the laboratory panel runs an experiment to completion and shows its results 
   expect(get.button(says.again)).toBeVisible();
 });
 
-it('the laboratory panel measures a quorum system with the user’s chosen N and W', async () => {
+it('the experiments panel measures a quorum system with the user’s chosen N and W', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
   await house.openPanel('laboratory', says.title);
@@ -113,7 +113,7 @@ it('the laboratory panel measures a quorum system with the user’s chosen N and
   expect(laboratoryOf(house.theatre.app).store.getState().now).toBeNull();
 });
 
-it('reads are always fresh when R + W > N and often stale when R = W = 1 @prove', () => {
+it('in a custom quorum experiment, reads are always fresh when R + W > N and often stale when R = W = 1 @prove', () => {
   const freshAt = (read: number, write: number): number => {
     const output: FromTrial[] = [];
     const experiment = { copies: 3, read, write, disks: 'disk' } as const;

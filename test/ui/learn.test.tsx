@@ -32,7 +32,7 @@ describe('the beginner’s sequence of lessons', () => {
     expect(now()).toMatchObject({ lesson: second, step: 0 });
   });
 
-  it('keeps progress in memory when storage is blocked', () => {
+  it('keeps progress in memory when browser storage is blocked', () => {
     const finished = new Finished({ getItem: forbidden, setItem: forbidden });
     finished.record({ ...CLOSED, lesson: first, step: lastStepOf(first) });
     expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
@@ -52,9 +52,9 @@ describe('the beginner’s sequence of lessons', () => {
   });
 });
 
-describe('opening a lesson step from a short URL such as #pending-4', () => {
+describe('a short URL of the form #<lesson id>-<step number>', () => {
   it.each(['pending-4', 'Pending-4'])(
-    'the URL fragment #%s opens that step’s exercise, still unsolved',
+    '#%s opens that step’s exercise, still unsolved',
     async (fragment) => {
       const { house, now } = await renderLessonApp({ fragment });
       expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
@@ -64,7 +64,7 @@ describe('opening a lesson step from a short URL such as #pending-4', () => {
   );
 
   it.each(['pending-0', 'pending-99', 'later-1'])(
-    '#%s is rejected as an invalid link',
+    '#%s is rejected because no such lesson step exists',
     async (fragment) => {
       const { house } = await renderLessonApp({ fragment });
       expect(house.state()).toMatchObject({ lesson: null, notice: { key: 'link' } });

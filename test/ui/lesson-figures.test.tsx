@@ -33,7 +33,7 @@ describe('a diagram shown in a lesson step', () => {
     expect(marks.map(({ style }) => style.gridColumn)).toEqual(['5', '7']);
   });
 
-  it('a note with the diagram says that a stale value is not a violation until it has been read', async () => {
+  it('comes with a note that a stale value is not a violation until it has been read', async () => {
     expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Failed/);
     expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
   });

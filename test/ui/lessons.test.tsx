@@ -31,7 +31,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
   );
 
   it.each(cases)(
-    'shows the right text at every step of $id in $language @prove',
+    'shows the right text at every step of the lesson $id in the language $language @prove',
     async ({ lesson, language }) => {
       const { house, now, settle, skip, start, says } = await renderLessonApp({ language });
       const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('the user’s interventions are blocked with a notice until the user leaves the lesson @prove', async () => {
+  it('blocks the user from cutting links, with a notice, while the lesson is open @prove', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
@@ -105,7 +105,7 @@ describe('a lesson’s prediction question', () => {
 });
 
 describe('a lesson exercise', () => {
-  it('is solved by the user’s interventions and becomes unsolved after undo @prove', async () => {
+  it('is solved once the user’s partitions meet its goal, and becomes unsolved after undo @prove', async () => {
     const { settle, start } = await renderLessonApp();
     await start(builtInLesson('refuse')!, 4);
     const line = () => screen.getByRole('listitem').textContent;
@@ -123,7 +123,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('re-checks a solution opened from a link and rejects one that changes the seed @prove', async () => {
+  it('re-checks a solution opened from a share link and rejects one that changes the seed @prove', async () => {
     const { app, now, settle, says } = await renderLessonApp({
       fragment: solutions['pending twice'],
     });
@@ -156,7 +156,7 @@ describe('a lesson exercise', () => {
     [40, /^₹200 was taken, and she sees Pending/],
     [200, /^She was told Paid/],
   ])(
-    'if a partition begins %i ms after the client Asha pays, the exercise explains what happened to her payment',
+    'explains what happened to a payment if a partition begins %i ms after it is sent',
     async (after, note) => {
       const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
       const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
@@ -167,14 +167,14 @@ describe('a lesson exercise', () => {
     },
   );
 
-  it('plays its setup interventions first when opened from a link', async () => {
+  it('starts by playing its scripted setup when opened from a share link', async () => {
     const { now } = await renderLessonApp({
       fragment: fragmentOf({ lesson: builtInLesson('down')!, step: 6 }),
     });
     expect(now().phase).toBe('playing');
   });
 
-  it('when an exercise has no solution, it counts as complete once the learner has tried every combination of settings @prove', async () => {
+  it('that has no solution counts as complete once all 25 combinations of R and W are tried @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -188,7 +188,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('the “beat the theorem” lesson shows whether each chosen pair of replies gives up consistency or availability @prove', async () => {
+  it('in “beat the theorem” shows that any replies chosen for two partitioned replicas lose consistency or availability @prove', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) => click(name, get.group(who));
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('the “beat the theorem” lesson replays the learner’s chosen replies both with and without the first payment @prove', async () => {
+  it('in “beat the theorem” replays the learner’s chosen replies to a read, with and without a payment before it @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
@@ -232,8 +232,8 @@ describe('a lesson exercise', () => {
   });
 });
 
-describe('a link to a step of a lesson', () => {
-  it('the current lesson step is saved in the URL and restored after a reload @prove', async () => {
+describe('a share link to a lesson step', () => {
+  it('is saved in the address bar, so that a reload returns to the same step @prove', async () => {
     const first = await renderLessonApp();
     await first.start(pending, 2, 20);
     act(() => first.app.save());
@@ -257,7 +257,7 @@ describe('a link to a step of a lesson', () => {
     },
   );
 
-  it('a link to an unknown lesson shows an error that can be dismissed', async () => {
+  it('shows a dismissible error if the lesson does not exist', async () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
@@ -278,7 +278,7 @@ describe('a link to a step of a lesson', () => {
   });
 });
 
-it('a lesson authored from a run can be shared by link and opened in another language @prove', async () => {
+it('a lesson authored from a run can be shared by URL and opened in another language @prove', async () => {
   const { house, app, settle } = await renderLessonApp();
   const interventions = [
     { kind: 'cut' as const, at: ms(1600), fibres: ISLAND },
@@ -329,7 +329,7 @@ it('a lesson authored from a run can be shared by link and opened in another lan
   expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
 });
 
-it('the lesson editor adds and removes interventions @prove', async () => {
+it('the lesson editor adds and removes scripted actions, such as a partition or a payment @prove', async () => {
   const { house, app, settle } = await renderLessonApp();
   act(() => app.actions.openPanel('maker'));
   const add = within(await screen.findByRole('group', { name: 'Add an action' }));
@@ -354,7 +354,7 @@ it('the lesson editor adds and removes interventions @prove', async () => {
   expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
-it('PageDown steps through a whole classroom talk @prove', async () => {
+it('PageDown visits every lesson step of the 10-minute classroom talk in order @prove', async () => {
   const { house, now, settle } = await renderLessonApp();
   act(() => house.actions.openPanel('hall'));
   fireEvent.click(await screen.findByLabelText('10 min'));
@@ -379,7 +379,7 @@ it('PageDown steps through a whole classroom talk @prove', async () => {
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
 });
 
-it('an interview question links to the case studies that show its answer @prove', async () => {
+it('a practice interview question opens a case study that illustrates its answer @prove', async () => {
   const { house, says } = await renderLessonApp();
   act(() => house.actions.openPanel('interview'));
   const [question] = says.interview.questions.eventual;
@@ -389,7 +389,7 @@ it('an interview question links to the case studies that show its answer @prove'
   expect(house.state().panel).toBeNull();
 });
 
-it('an interview question hides its answer until requested', async () => {
+it('a practice interview question hides its answer until requested', async () => {
   const { house, now, says } = await renderLessonApp();
   for (const [id, say] of Object.values(INTERVIEW_DEMOS).flatMap((demo) =>
     'system' in demo ? [] : [demo],

@@ -78,8 +78,8 @@ async function show({ app }: ReturnType<typeof appAt>, language: State['language
   return shell;
 }
 
-describe('on the map, a replica that must refuse requests', () => {
-  test('is marked on the minority side under CP, and never under AP', () => {
+describe('on the map, a replica', () => {
+  test('on the minority side of a partition is marked as refusing requests under CP, but not under AP', () => {
     const cp = appAt('cp', { interventions: [CUT] });
     expect(lamps(cp)).toEqual(['refusing', 'refusing', 'running', 'running', 'running']);
     expect(modelOf(cp).signs[1]?.label).toBe('Worli: ₹600, must refuse');
@@ -90,7 +90,7 @@ describe('on the map, a replica that must refuse requests', () => {
     expect(lamps(appAt('ap', { interventions: [CUT] }))).toEqual(ALL_RUNNING);
   });
 
-  test('when crashes leave no majority, the surviving replicas are marked as refusing, even without a partition', () => {
+  test('is marked as refusing requests if crashes leave no majority, even without a partition', () => {
     const crashes = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
       kind: 'crash',
       at: 2e6,
@@ -119,7 +119,7 @@ describe('on the map, a replica that must refuse requests', () => {
   });
 
   test.each([{ openingStep: 'ask' }, { openingStep: 'refused', facts: null }, { betting: true }])(
-    'the replica is not marked as refusing if that would give away the answer to a prediction question: %j',
+    'is not marked as refusing while the user is asked to predict the outcome (app state %j)',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
@@ -194,12 +194,12 @@ test('the map removes a host’s queue when the host crashes @prove', async () =
   expect(screen.queryByRole('img', { name: /^Queue at Worli/ })).toBeNull();
 });
 
-describe('an overloaded service', () => {
+describe('the map of an overloaded service', () => {
   const rush = (strategy: string, until: number) =>
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
   const room = () => screen.queryByRole('region', { name: 'Waiting room' });
 
-  test('the map shows how many requests the full queue rejected, and which clients are retrying @prove', async () => {
+  test('shows how many requests the full queue rejected, and which clients are retrying @prove', async () => {
     const at = rush('plain', 6.5e6);
     await show(at);
     const { rejections, retrying } = at.simulation.congestion;
@@ -214,7 +214,7 @@ describe('an overloaded service', () => {
     expect(room()).toBeNull();
   });
 
-  test('is shown on the map with the waiting room’s queue length and admission rate @prove', async () => {
+  test('shows the queue length and admission rate of its waiting room (admission control) @prove', async () => {
     const at = rush('room', 6.5e6);
     await show(at);
     const { waiting } = at.simulation.congestion;
@@ -224,7 +224,7 @@ describe('an overloaded service', () => {
     expect(screen.queryByText(/\d refused$/)).toBeNull();
   });
 
-  test('when the stock is sharded, the map shows the total over all shards and marks no shard as stale', async () => {
+  test('shows sharded ticket stock as a total over all shards, and marks no shard as stale', async () => {
     await show(rush('split', 15e6));
     await screen.findByText(/^60( − 1[25]){4} = /);
     expect(screen.queryByText(/missing$/)).toBeNull();
@@ -266,7 +266,7 @@ test('messages on the map are labelled with their type, such as RequestVote, in 
   expect(names('cp', 1)).toEqual([]);
 });
 
-test('a value label animates occasional changes but not rapid ones', () => {
+test('a replica’s map label animates occasional changes of its value but not rapid ones', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const model = modelOf(appAt('cp', {}, 0));
@@ -292,7 +292,7 @@ test('a value label animates occasional changes but not rapid ones', () => {
 });
 
 test.each(LANGUAGE_CHOICES)(
-  '$name: the legend shows every symbol, and Escape returns focus to its button @prove',
+  'in $name, the map legend shows every symbol, and Escape returns focus to its button @prove',
   async ({ id }) => {
     const { words } = await show(appAt('cp', {}, 0), id);
     const { marks } = await loadLegendWords(id);

@@ -53,7 +53,7 @@ const show = (props: Partial<MapStageProps> = {}) =>
 
 const islandLine = islandStroke ? line(islandStroke.from, islandStroke.to) : [];
 
-test('the map exposes replicas and links as labelled buttons, and clients as labelled images', () => {
+test('the map exposes replicas and network links as labelled buttons, and clients as labelled images', () => {
   show();
 
   for (const name of Object.values(NAMES)) {
@@ -66,7 +66,7 @@ test('the map exposes replicas and links as labelled buttons, and clients as lab
   expect(screen.getByRole('img', { name: 'Ravi at Andheri' })).toBeInTheDocument();
 });
 
-test('dragging across three links previews the partition and then cuts exactly those links', () => {
+test('dragging across three network links on the map previews the partition and then cuts exactly those links', () => {
   const onStrokeStart = vi.fn();
   const onStrokePreview = vi.fn();
   const onStrokeEnd = vi.fn();
@@ -89,7 +89,7 @@ test('dragging across three links previews the partition and then cuts exactly t
   expect(where).toHaveLength(3);
 });
 
-test('a tooltip previews the sides of the partition during a drag', () => {
+test('a tooltip previews the sides of the partition while the user drags across network links', () => {
   show({
     bubble: ({ groups }) =>
       groups.length > 1
@@ -105,7 +105,7 @@ test('a tooltip previews the sides of the partition during a drag', () => {
   expect(screen.queryByText('2 copies')).not.toBeInTheDocument();
 });
 
-test('dragging back across the same links cancels the cut', () => {
+test('dragging across network links and back again cuts none of them', () => {
   const onStrokeEnd = vi.fn();
   const onStrokeCancel = vi.fn();
   show({ onStrokeEnd, onStrokeCancel });
@@ -117,7 +117,7 @@ test('dragging back across the same links cancels the cut', () => {
   expect(onStrokeCancel).toHaveBeenCalledTimes(1);
 });
 
-test('Escape or a second finger cancels a cut gesture', () => {
+test('Escape or a second finger cancels a drag that would cut network links', () => {
   const onStrokeEnd = vi.fn();
   const onStrokeCancel = vi.fn();
   show({ onStrokeEnd, onStrokeCancel });
@@ -136,7 +136,7 @@ test('Escape or a second finger cancels a cut gesture', () => {
   expect(onStrokeEnd).not.toHaveBeenCalled();
 });
 
-test('a drag from the side edge starts cutting links with a mouse, but is ignored with touch', () => {
+test('a drag from the map’s left edge starts cutting links with a mouse, but is ignored with touch', () => {
   const onStrokeStart = vi.fn();
   show({ onStrokeStart });
   const fromEdge = line({ x: 20, y: 300 }, { x: 300, y: 330 });
@@ -149,7 +149,7 @@ test('a drag from the side edge starts cutting links with a mouse, but is ignore
   expect(onStrokeStart).toHaveBeenCalledTimes(1);
 });
 
-test('dragging does not start a cut while drawing is disabled', () => {
+test('dragging on the map does not start cutting links if `canDraw` is false', () => {
   const onStrokeStart = vi.fn();
   show({ onStrokeStart, canDraw: false });
 
@@ -158,7 +158,7 @@ test('dragging does not start a cut while drawing is disabled', () => {
   expect(onStrokeStart).not.toHaveBeenCalled();
 });
 
-test('a drag skips links that are already cut', () => {
+test('a drag that cuts network links skips those that are already cut', () => {
   const onStrokeEnd = vi.fn();
   show({ model: modelWith({ harbour: 'cut' }), onStrokeEnd });
 
@@ -168,7 +168,7 @@ test('a drag skips links that are already cut', () => {
   expect(onStrokeEnd.mock.lastCall?.[0].toSorted()).toEqual(['dadar-sion-rail', 'mahim-causeway']);
 });
 
-test('a tap near a link selects it, and a tap on empty map does not', () => {
+test('a tap near a network link selects it, and a tap on empty map does not', () => {
   const onCable = vi.fn();
   show({ onCable });
   const { x, y } = on('harbour', 300);
@@ -259,7 +259,7 @@ test('the map renders each partition side’s name, replica count and status, an
     expect(screen.getByText(text)).toBeInTheDocument();
 });
 
-test('a changed value animates only the digits that differ', () => {
+test('when a replica’s value changes, its map label animates only the digits that differ', () => {
   const { rerender, container } = show();
   expect(container.querySelectorAll('.map-flip')).toHaveLength(0);
 

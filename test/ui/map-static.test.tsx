@@ -8,7 +8,7 @@ test.each([
   ['wide', { width: 704, height: 660 }, 14_000],
   ['phone', { width: 390, height: 420 }, 12_000],
 ])(
-  'the %s map renders on the server within its gzipped size budget',
+  'the map’s %s layout renders on the server within its gzipped size budget',
   async (kind, size, gzipped) => {
     expect(typeof window).toBe('undefined');
     const { gzipSync } = await import('node:zlib');

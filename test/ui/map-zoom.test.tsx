@@ -80,7 +80,7 @@ const across = (fibres: readonly string[]): Point[] => {
   return line(stroke.from, stroke.to);
 };
 
-test('the wheel zooms around the pointer and never scrolls the page @prove', async () => {
+test('the mouse wheel zooms the map around the pointer and never scrolls the page @prove', async () => {
   render(<ControlledMap />);
   expect(whole()).toBeNull();
   const at = node('bkc');
@@ -99,7 +99,7 @@ test('the wheel zooms around the pointer and never scrolls the page @prove', asy
   expect(whole()).toBeNull();
 });
 
-test('a trackpad pinch zooms, and horizontal scrolling pans', async () => {
+test('a trackpad pinch zooms the map, and horizontal scrolling pans it', async () => {
   render(<ControlledMap />);
   await wheel(node('bkc'), { deltaY: -10, ctrlKey: true });
   const { k } = currentView;
@@ -112,7 +112,7 @@ test('a trackpad pinch zooms, and horizontal scrolling pans', async () => {
   expect(node('bkc').y).toBeCloseTo(before.y, 6);
 });
 
-test('zooming keeps value labels at the same size and offset from their hosts', async () => {
+test('zooming the map changes neither the size of a replica’s label nor its offset from the replica', async () => {
   const { container } = render(<ControlledMap />);
   const board = () => container.querySelector('[data-host="bkc"] .map-board-casing');
   const [width, x] = [board()?.getAttribute('width'), Number(board()?.getAttribute('x'))];
@@ -144,7 +144,7 @@ test('a drag on a zoomed map cuts exactly the links that it crosses', () => {
   expect(onStrokeEnd.mock.lastCall?.[0].toSorted()).toEqual(WEST.toSorted());
 });
 
-test('the wheel is ignored during a cut gesture @prove', async () => {
+test('the mouse wheel does not zoom the map during a drag that cuts network links @prove', async () => {
   const onStrokeEnd = vi.fn();
   render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   const drawn = across(WEST);
@@ -156,7 +156,7 @@ test('the wheel is ignored during a cut gesture @prove', async () => {
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a second finger cancels the cut gesture and starts pinch zoom and pan @prove', async () => {
+test('a second finger cancels a drag that would cut network links, and starts pinch zoom and pan @prove', async () => {
   const [onStrokeEnd, onStrokeCancel, onCable] = [vi.fn(), vi.fn(), vi.fn()];
   render(
     <ControlledMap onStrokeEnd={onStrokeEnd} onStrokeCancel={onStrokeCancel} onCable={onCable} />,

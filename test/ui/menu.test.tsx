@@ -63,7 +63,7 @@ it('the menu remembers the last used panel', async () => {
   expect(JSON.parse(saved.get('cap-local')!)).toMatchObject({ theme: 'dark', used: 'laboratory' });
 });
 
-it('the S key toggles the side-by-side comparison, and the O key opens the editor @prove', async () => {
+it('the S key toggles the side-by-side comparison, and the O key opens the scenario editor @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   click('Side by side');

@@ -17,7 +17,7 @@ async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
   return house.openPanel(id);
 }
 
-test('for a shared list, panels report convergence instead of linearizability @prove', async () => {
+test('for a CRDT list, the panels report convergence instead of linearizability @prove', async () => {
   const house = await openFocusedOn('shared', 'list');
   const does = (client: string, name: string, item: string): void => {
     const change: Change = { kind: 'act', name, fields: { item } };

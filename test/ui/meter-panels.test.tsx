@@ -57,7 +57,7 @@ describe('total, sticky and majority availability in the Metrics panel', () => {
 });
 
 describe('freshness in the Metrics panel', () => {
-  it('shows how many recent reads were fresh, and how many violations occurred since the replicas converged @prove', async () => {
+  it('shows how many recent reads were fresh, and the violations since the replicas converged @prove', async () => {
     const interventions = [
       CUT,
       pay(ms(2600), 'asha', 400),
@@ -100,8 +100,8 @@ const rowsOf = (dialog: HTMLElement): string[] =>
     .slice(1)
     .map((row) => row.textContent ?? '');
 
-describe('clicking a count in the Metrics panel to list the operations that it counts', () => {
-  it('lists the operations of an availability count, and Back returns to the Metrics panel @prove', async () => {
+describe('the list of operations behind a count in the Metrics panel', () => {
+  it('opens on a click on an availability count, and Back returns to the Metrics panel @prove', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     const drawer = await openNumbers(house);
     click('1 of 1 answered: yes, so far', drawer);
@@ -119,7 +119,7 @@ describe('clicking a count in the Metrics panel to list the operations that it c
     ]);
   });
 
-  it('shows a long list in pages of 50, starting with the latest @prove', async () => {
+  it('shows 50 operations at first and 50 earlier ones on request @prove', async () => {
     const house = await renderApp({ free: true });
     house.actions.openFile(JSON.stringify(runOf({ scenario: 'mumbai-island-cut', mode: 'ap' })));
     house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
@@ -157,7 +157,7 @@ describe('the Metrics panel', () => {
     expect(rowsOf(behind)).toHaveLength(max.length);
   });
 
-  it('counts a declined payment as answered but excludes it from write latency', async () => {
+  it('counts a payment declined for insufficient funds as answered, but excludes it from write latency', async () => {
     const house = await renderPlayed(
       runOf({ mode: 'ap', interventions: [pay(500, 'asha', 900)] }),
       ms(1500),
@@ -185,7 +185,7 @@ describe('the Metrics panel', () => {
     expect(drawer).toHaveTextContent('None are waiting.');
   });
 
-  it('reports lagging replicas and pending hints during a partition @prove', async () => {
+  it('reports lagging replicas and pending hinted handoffs during a partition @prove', async () => {
     const house = await renderPlayed(
       runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }),
       ms(4200),

@@ -22,8 +22,8 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
   return { ...house, left };
 }
 
-describe('showing the moment of a violation', () => {
-  it('pauses at the cause and names the write that the replica had not seen @prove', async () => {
+describe('jumping back to the moment that caused a violation', () => {
+  it('pauses there and names the write that the replica had not seen @prove', async () => {
     const { state, left } = await shown();
     const { cause } = state().moment!.violation;
     expect(state()).toMatchObject({ playhead: cause.at, playing: false, panel: null });
@@ -47,7 +47,7 @@ describe('showing the moment of a violation', () => {
     expect(state().run).toBe(run);
   });
 
-  it('the view closes when playback reaches the time that the user jumped back from @prove', async () => {
+  it('the “Back to” button disappears once playback reaches the time that the user jumped from @prove', async () => {
     const { state, until, left } = await shown();
     click('Play');
     until(({ playhead }) => playhead > state().moment!.at);
@@ -57,9 +57,8 @@ describe('showing the moment of a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('intervening while a past violation is shown closes the view of that violation @prove', async () => {
+  it('sending a request from there closes the view of the violation @prove', async () => {
     const { state, until } = await shown();
-    // intervening while the moment of a violation is shown closes that view
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);
     until(({ moment }) => moment === null);

@@ -5,7 +5,7 @@ import { hi } from '../../src/i18n/hi.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 
 test.each([en, hiLatn, hi])(
-  'every notice key renders its own message instead of the fallback',
+  'in each language, every kind of notice has its own text instead of the “unknown notice” fallback',
   (words) => {
     for (const [key, sentence] of Object.entries(words.notices)) {
       if (key === 'unknown') continue;

@@ -59,7 +59,7 @@ test('when the user drops a client’s request in the message list, the request�
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-test('a held message is listed under “Active faults” and can be released there @prove', async () => {
+test('a message that the user holds back is listed under “Active faults” and can be released there @prove', async () => {
   const [house, panel] = await opened(request);
   click('Hold it back', panel);
   await house.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');

@@ -113,7 +113,7 @@ describe('the guided intro', () => {
     expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);
   });
 
-  it('prompts the user at exactly five steps @prove', async () => {
+  it('waits for the user to act at exactly five steps @prove', async () => {
     const house = await renderApp();
     const labels: Partial<Record<OpeningStepId, string>> = {};
     house.until((state) => {

@@ -27,7 +27,7 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('the `irctc` case study compares its four strategies in one grid, and only AP sells a train berth twice @prove', async () => {
+it('the train booking case study compares four designs for handling overload, and only AP sells a berth twice @prove', async () => {
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
@@ -52,10 +52,10 @@ it('the `irctc` case study compares its four strategies in one grid, and only AP
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('any three of the `irctc` case study’s strategies can be compared side by side @prove', async () => {
+it('the train booking case study shows three of its four designs side by side, and each can be swapped out @prove', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
-  // Wait for the case study to load; before that, Side by side would compare modes instead of strategies.
+  // Wait for the case study to load. Until then, "Side by side" would compare modes instead of its designs.
   await find.button('Compare all');
   await user.click(await find.button('Side by side'));
   // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.

@@ -22,14 +22,14 @@ test.each([
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
 ])(
-  'the page URL %s is shared unchanged, and its reachability warning is %s',
+  'the page URL %s is shared unchanged (reason why other devices cannot open it: %s)',
   async (url, reach) => {
     expect(await findPageAddress(url)).toEqual({ url, reach });
     expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);
   },
 );
 
-test('a loopback URL is replaced by the server’s first network address', async () => {
+test('for sharing, a loopback page URL is replaced by the server’s first network address', async () => {
   answer.mockResolvedValue(new Response('["http://192.0.2.7:81/","http://192.0.2.8:81/"]'));
   expect(await findPageAddress('http://localhost:81/')).toEqual({
     url: 'http://192.0.2.7:81/',
@@ -38,7 +38,7 @@ test('a loopback URL is replaced by the server’s first network address', async
 });
 
 test.each(['<!doctype html>', '{}', '[7]', '["mailto:x"]'])(
-  'keeps the loopback URL if the server replies with the invalid address list %s',
+  'sharing keeps a loopback page URL if the server replies with the invalid address list %s',
   async (text) => {
     answer.mockResolvedValue(new Response(text));
     expect((await findPageAddress('http://localhost/')).reach).toBe('loopback');

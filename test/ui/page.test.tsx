@@ -9,7 +9,7 @@ import { simulated } from './runs.ts';
 const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
 
-describe('the page in free play', () => {
+describe('the app outside the guided intro', () => {
   it('single-key shortcuts can partition the network and make payments @prove', async () => {
     const house = await renderFreePlay();
     press('1');
@@ -47,7 +47,7 @@ describe('the page in free play', () => {
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 
-  it('choosing AP replays the same interventions, and the page explains the resulting violation @prove', async () => {
+  it('switching to AP replays the user’s partition and payments, and explains the resulting double spend @prove', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -72,7 +72,7 @@ describe('the page in free play', () => {
     expect(within(why).getAllByRole('row').length).toBeGreaterThanOrEqual(3);
   });
 
-  it('a long replay shows its progress and can be cancelled @prove', async () => {
+  it('a slow replay after a mode change shows its progress and can be cancelled @prove', async () => {
     // These fake clock speeds slow the replay down to about one simulated second per frame.
     const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
@@ -145,7 +145,7 @@ describe('the page in free play', () => {
     expect(house.state().slice.cuts).toEqual({});
   });
 
-  it('reports an invalid link and keeps the current run @prove', async () => {
+  it('reports an invalid share link and keeps the current run @prove', async () => {
     const house = await renderFreePlay();
     const before = house.state().run;
     openMenu(house);
@@ -184,7 +184,7 @@ describe('the page in free play', () => {
     expect(link.value).not.toBe(without);
   });
 
-  it('“About this run” shows the run’s interventions and seed @prove', async () => {
+  it('“About this run” lists the links that the user cut and offers a rerun with another seed @prove', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -235,7 +235,7 @@ describe('the page in free play', () => {
     expect(await named(/^\d+\.\d\ss: the block on messages from BKC to Vashi$/)).toBeVisible();
   });
 
-  it('“About this run” lists the scenario’s timeline and the user’s interventions separately, in order @prove', async () => {
+  it('“About this run” lists the scenario’s scripted events in time order, apart from the user’s actions @prove', async () => {
     const house = await renderFreePlay();
     const { scenario } = house.state();
     const cut = { kind: 'cut', fibres: ['harbour'] } as const;
@@ -292,7 +292,7 @@ describe('the guided intro’s closing screen', () => {
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     ['Test my own system', () => expect(find.dialog('Own system')).resolves.toBeVisible()],
-  ])('the button “%s” ends the intro and starts free play @prove', async (door, then) => {
+  ])('the button “%s” ends the intro and leaves the user in control @prove', async (door, then) => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -352,7 +352,7 @@ it('the guided intro’s closing screen offers neither Pause nor Undo @prove', a
   expect(house.state().openingStep).toBe('end');
 });
 
-it('in the guided intro, when the user cuts the wrong link, a notice offers “Cut it for me”', async () => {
+it('in the guided intro, when the user cuts the wrong network link, a notice offers “Cut it for me”', async () => {
   const house = await renderApp();
   house.until(({ asked }) => asked === 'cut');
   act(() => house.actions.cut(['harbour']));

@@ -75,13 +75,13 @@ const proofOf = (
   return runProof(says, evidenceContext(words, scenario, history), violation, acts);
 };
 
-describe('the proof diagram of a run', () => {
+describe('the diagram that proves a linearizability violation in a simulated run', () => {
   it.each([
     ['mumbai-island-cut', 'ap', 1],
     ['mumbai-island-cut', 'tunable', 4],
     ['india-dc-cut', 'ap', 2],
   ] as const)(
-    'matches the engine’s evidence for every violation in the scenario %s under mode %s @prove',
+    'matches the checker’s evidence for every violation in the scenario %s under mode %s @prove',
     (scenario, mode, seed) => {
       const simulation = simulated(runOf({ scenario, mode, seed }), ms(16_000));
       const { violations } = simulation.measures();
@@ -120,7 +120,7 @@ describe('the proof diagram of a run', () => {
   });
 });
 
-/** The history of the violation's key, cut off at the violation. `told` replaces the operation with the same id. */
+/** The violated key's history up to the violation. `told` replaces the operation with the same id. */
 function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: OperationRecord) {
   const history = simulation.history
     .filter(({ op, invokedIndex }) => op.key === key && invokedIndex <= at)
@@ -130,7 +130,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
   return runHistories({ scenario, run, history })[0]!;
 }
 
-it('replacing a violation’s wrong reply with the suggested reply makes the history linearizable @prove', () => {
+it('replacing a violation’s wrong reply with the one that its explanation suggests makes the history linearizable @prove', () => {
   let fine = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed });
@@ -138,7 +138,7 @@ it('replacing a violation’s wrong reply with the suggested reply makes the his
     const all = evidenceContext(EN.words, simulation.scenario, simulation.history);
     const broken = new Set<string>();
     for (const violation of simulation.measures().violations) {
-      // Check only each key's first violation, since correcting one reply cannot fix several.
+      // Check only the first violation of each key, because one corrected reply cannot fix several violations.
       if (broken.has(violation.key)) continue;
       broken.add(violation.key);
       const version = validVersion(all.operations, violation);
@@ -155,7 +155,7 @@ it('replacing a violation’s wrong reply with the suggested reply makes the his
   expect(fine).toBeGreaterThan(5);
 });
 
-describe('the proof diagram of a recorded history', () => {
+describe('the diagram that proves a linearizability violation in an imported history', () => {
   const judged = judgeRecord(
     read(
       JSON.stringify({
@@ -187,7 +187,7 @@ describe('the proof diagram of a recorded history', () => {
   });
 });
 
-it('the proof diagram has an equivalent text list for screen readers', () => {
+it('the diagram that proves a violation has an equivalent text list for screen readers', () => {
   const bar = { note: '', part: 'other' } as const;
   const picture = buildProofDiagram(
     [

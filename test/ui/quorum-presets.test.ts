@@ -40,7 +40,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     };
   }
 
-  test('with the `profiles` preset, a read sees the acknowledged write, but two concurrent payments can spend the same balance', () => {
+  test('with the `profiles` preset, a read sees an acknowledged write, but concurrent payments can double-spend', () => {
     const inTurn = play('profiles', pay(ms(1500), 'asha', 100), check(ms(1700), 'ravi'));
     expect(inTurn).toMatchObject({ outcomes: ['ok', 'ok'], lastSeen: 500, violations: [] });
     expect(play('profiles', ...AT_ONCE)).toMatchObject({
@@ -49,7 +49,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     });
   });
 
-  test('the `feeds` preset: a write needs two replicas, and a later read can miss it', () => {
+  test('with the `feeds` preset, a write needs two replicas, and a later read can miss it', () => {
     const stale = [CUT, pay(ms(1500), 'asha', 100), check(ms(2500), 'ravi')];
     expect(play('feeds', ...stale)).toMatchObject({ outcomes: ['ok', 'ok'], lastSeen: 600 });
     const alone = play('feeds', { kind: 'crash', at: ms(400), host: 'worli' }, ...stale);
@@ -69,7 +69,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     expect(lostWrites).toHaveLength(1);
   });
 
-  test('the `payments` preset: of two conflicting payments one succeeds and one is declined, and a minority side refuses requests', () => {
+  test('with the `payments` preset, only one of two conflicting payments succeeds, and a minority side refuses', () => {
     const { outcomes, violations } = play('payments', ...AT_ONCE);
     expect([new Set(outcomes), violations]).toEqual([new Set(['declined', 'ok']), []]);
     expect(play('payments', CUT, ...AT_ONCE).outcomes).toEqual(['failed', 'ok']);

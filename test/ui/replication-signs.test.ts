@@ -60,7 +60,7 @@ test('on a small map, only the primary, the hosts that serve clients and a crash
   expect(signs(true).map(({ host }) => host)).toEqual(['ahmedabad', 'goa', 'lucknow', 'mumbai']);
 });
 
-test('a follower’s lag gauge grows with its lag, even if the map is too small to show its label @prove', () => {
+test('a follower’s lag gauge grows with its lag, even if the map is too small to show the follower’s label @prove', () => {
   const { state } = pageAfter(cut('goa-mumbai'));
   const { lags, signs } = mapModel(en, state, [], true, countryAtlasOf(edge));
   expect(signs.map(({ host }) => host)).not.toContain('goa');
@@ -69,7 +69,7 @@ test('a follower’s lag gauge grows with its lag, even if the map is too small 
   expect(lags).not.toHaveProperty('mumbai');
 });
 
-test('on a phone, no label covers another or lies under a button, and names stay legible @prove', () => {
+test('on a phone-sized map, no replica label covers another or lies under a button, and names stay legible @prove', () => {
   const signs = pageAfter().signs(true);
   const overlays = [
     { x: 0, y: 0, width: 360, height: 40 },
@@ -97,7 +97,7 @@ test('a follower that is behind never shows a lag of 0.0 s @prove', () => {
   expect(lines).toEqual(['follower, lag <0.1 s', '3 entries behind']);
 });
 
-test('when there is a single voter, the label on each side of a partition says whether that side has the primary', () => {
+test('when Raft has a single voting member, the label on each side of a partition says whether that side has the primary', () => {
   const run = runOf({ scenario: secondSite, interventions: [cut(...MUMBAI_CABLES)] });
   const simulation = createSimulation(run);
   simulation.runUntil(3_000_000);
@@ -112,7 +112,7 @@ test('when there is a single voter, the label on each side of a partition says w
   );
 });
 
-test('in a partition, the caption says that local reads may be stale', () => {
+test('when a service with follower reads is partitioned, the caption says that local reads may be stale', () => {
   const { state } = pageAfter(cut(...EDGE_OFF.fibres));
   expect(captionText(en, state).main).toMatch(
     /Writes need a majority; local reads may be stale\.$/,

@@ -37,7 +37,7 @@ function watched(mode: Mode) {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  'under %s, incremental counts match a full recount across seeks, interventions and undo @prove',
+  'in mode %s, incremental operation counts match a full recount across seeks, faults and undo @prove',
   (mode) => {
     const { host, at } = watched(mode);
     const { scenario } = host;
@@ -58,8 +58,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` caches one violation per list. Check the others on a copy, so that the first violation stays
-        // cached.
+        // `witnessesOf` caches one violation per operation list. To test that cache, check the first violation on the
+        // real list and the others on a copy, so that they do not evict it.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;
@@ -82,7 +82,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('updating the running counts inspects only the operations that are new or were still open @prove', () => {
+test('updating the incremental operation counts inspects only the operations that are new or were still open @prove', () => {
   const { at } = watched('ap');
   const before = at(ms(20_000));
   const slice = at(ms(20_100));

@@ -11,7 +11,7 @@ import { click, download, find, get } from './user.ts';
 const heal = { kind: 'heal', at: 1, fibres: ISLAND } as const;
 const timeline = Array.from({ length: 4000 }, () => ({ ...heal, fibres: [...ISLAND] }));
 
-it('a run too large for a link can be saved as a file and reopened unchanged @prove', async () => {
+it('a run too large for a share link can be saved as a file and reopened unchanged @prove', async () => {
   const house = await renderApp({ free: true });
   const { actions } = house;
   actions.openFile(JSON.stringify({ ...mumbai, name: 'long', timeline }));
@@ -49,7 +49,7 @@ async function playing(): Promise<RenderedApp> {
   return house;
 }
 
-it('the Share panel encodes every option in the link @prove', async () => {
+it('the Share panel encodes the chosen title, read-only lock, start time and language in the share link @prove', async () => {
   const house = await playing();
   fireEvent.click(shareButton());
   const { playhead } = house.state();
@@ -82,7 +82,7 @@ it('the Share panel encodes every option in the link @prove', async () => {
   house.until((state) => state.playhead > playhead);
 });
 
-it('a read-only share link shows its title and blocks interventions until “Make my own copy” is clicked @prove', async () => {
+it('a read-only share link shows its title and blocks changes to the run until “Make my own copy” is clicked @prove', async () => {
   const house = await playing();
   const { fragment } = house.actions.link({ title: 'Only <b>look</b>', lock: 'play' });
   house.actions.openLink(fragment);

@@ -30,7 +30,7 @@ describe('the sides of a partition, as labelled in the UI', () => {
     expect(called({ ...mumbai, cuts: [odd] }, around)).toContain('BKC');
   });
 
-  it('each side is named by its sites when all hosts are in one city', () => {
+  it('an isolated site is called by its name, without a host count, when all hosts are in one city', () => {
     const west = mumbai.fibres.filter(({ a, b }) => [a, b].includes('worli')).map(({ id }) => id);
     expect(called(mumbai, west)).toContain('Worli');
     expect(called(mumbai, west).join()).not.toContain('/');

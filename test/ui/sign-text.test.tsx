@@ -10,19 +10,22 @@ import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 const list = (...items: string[]): DisplayValue => ({ as: 'list', items });
 const page = (...items: string[]): DisplayValue => ({ as: 'lines', items });
 
-test.each(LANGUAGE_CHOICES)('$name: an empty list or text is shown as “empty”', async ({ id }) => {
-  const empty = { en: 'empty', 'hi-Latn': 'khaali', hi: 'ख़ाली' }[id];
-  for (const [kind, shown] of [
-    ['list', list()],
-    ['text', page('')],
-  ] as const) {
-    const words = await wordsAbout(await loadWords(id), id, kind);
-    expect(signText(words, shown, 0)).toBe(empty);
-    expect(displayValueText(words, shown, 0)).toBe(empty);
-  }
-});
+test.each(LANGUAGE_CHOICES)(
+  'in $name, an empty list or text value reads “empty”',
+  async ({ id }) => {
+    const empty = { en: 'empty', 'hi-Latn': 'khaali', hi: 'ख़ाली' }[id];
+    for (const [kind, shown] of [
+      ['list', list()],
+      ['text', page('')],
+    ] as const) {
+      const words = await wordsAbout(await loadWords(id), id, kind);
+      expect(signText(words, shown, 0)).toBe(empty);
+      expect(displayValueText(words, shown, 0)).toBe(empty);
+    }
+  },
+);
 
-test('a value label that is too long is cut at a word boundary, and shows that something was left out', async () => {
+test('a value too long for a replica’s map label is truncated at a word boundary, with a sign of the omission', async () => {
   const words = await wordsAbout(await loadWords('en'), 'en', 'list');
   const labelOf = (shown: DisplayValue) => signText(words, shown, 1);
   expect(labelOf(list('diyas', 'lamps'))).toBe('diyas, lamps');

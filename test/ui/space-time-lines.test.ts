@@ -21,7 +21,7 @@ describe('lifelines in the space-time diagram', () => {
     expect(names.slice(1, -1).toSorted()).toEqual(mumbai.hosts.map(({ id }) => id).toSorted());
   });
 
-  test('connected replicas are drawn next to each other, so that a partition appears as a single band', () => {
+  test('connected replicas are drawn next to each other, so that a partition is one band between the sides', () => {
     const cut = { kind: 'cut', at: ms(1000), fibres: SUBURBS } as const;
     const lines = linesBy([cut, { kind: 'heal', at: ms(3000), fibres: [SUBURBS[0]!] }]);
     const [parting, ...others] = lines.partings;

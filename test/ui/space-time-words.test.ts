@@ -133,13 +133,13 @@ describe('message descriptions in the space-time diagram', async () => {
     }),
   );
 
-  test('the sample runs cover every message kind', () => {
+  test('are tested on sample runs that send every kind of message', () => {
     const sent = new Set(samples.map(({ message }) => message.kind));
     expect([...sent].toSorted()).toEqual(Object.keys(KINDS).toSorted());
   });
 
   test.each(LANGUAGE_CHOICES.map(({ name }, at) => [name, at] as const))(
-    'every message has a complete description in %s',
+    'are complete sentences for every sampled message in %s',
     (_, at) => {
       const context = contexts[at]!;
       for (const each of samples) {

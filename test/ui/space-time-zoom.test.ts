@@ -27,12 +27,12 @@ describe('zooming into the space-time diagram', () => {
     }
   });
 
-  test('zooming does not stop the diagram from following the latest time', () => {
+  test('does not stop the diagram from following playback', () => {
     expect(zoomDiagramWindow(diagramState(5_000_000, null, 4_200_000), 2, LAST).end).toBeNull();
   });
 });
 
-test('zooming out as far as the latest time played makes the diagram follow playback', () => {
+test('the space-time diagram starts to follow playback once zooming out brings the latest played time into view', () => {
   expect(zoomDiagramWindow(diagramState(5_000_000, 5_000_000, null), 0.5, LAST).end).toBe(
     5_500_000,
   );

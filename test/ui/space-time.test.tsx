@@ -65,7 +65,7 @@ describe('the space-time diagram', () => {
     expect(get.button(/^Worli to BKC \d/, panel)).toBeVisible();
   });
 
-  it('steps through events by keyboard and seeks to one without creating a branch @prove', async () => {
+  it('steps through events by keyboard and seeks to one without changing the run @prove', async () => {
     const { house, panel } = await opened();
     const steps = within(panel).getByRole('slider', { name: 'Space-time diagram' });
     change(steps, '3');
@@ -101,7 +101,7 @@ describe('the space-time diagram', () => {
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
 
-  it('keeps a later payment in view after seeking back into the idle period before it @prove', async () => {
+  it('keeps a payment in view after the user seeks back into the idle period before it @prove', async () => {
     const { house } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
     act(() => house.actions.setSpeed(10));
@@ -159,7 +159,7 @@ describe('the space-time diagram', () => {
     expect(rows(panel).length).toBeGreaterThan(2);
   });
 
-  it('when opened from “See why”, the diagram highlights the two conflicting payments, and Back returns to “See why” @prove', async () => {
+  it('highlights the two conflicting payments when opened from the explanation of a violation @prove', async () => {
     const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView');
     onTestFinished(() => scrolled.mockRestore());
     const house = await renderFreePlay();

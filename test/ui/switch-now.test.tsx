@@ -29,7 +29,7 @@ const selectedMode = (): string | undefined =>
     ?.closest('label')
     ?.textContent?.trim();
 
-it('a mid-run mode switch takes effect from that time on, is announced, and can be undone @prove', async () => {
+it('a mid-run switch from CP to AP takes effect from that time on, is announced, and can be undone @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
@@ -53,7 +53,7 @@ it('a mid-run mode switch takes effect from that time on, is announced, and can 
   expect(selectedMode()).toMatch(/^CP/);
 });
 
-it('after a mid-run switch, “About this run” and the exports name the new mode @prove', async () => {
+it('after a mid-run switch from CP to AP, “About this run” and the exports name the new mode @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   const { openPanel } = house.actions;
@@ -83,7 +83,7 @@ it('after a mid-run mode switch, opening the side-by-side view still gives each 
   expect(modeSelects.map(({ value }) => value)).toEqual(['ap', 'ap', 'cp', 'tunable']);
 });
 
-it('choosing a mode for the whole run removes mid-run switches', async () => {
+it('choosing a consistency mode for the whole run removes mid-run mode switches', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');

@@ -11,10 +11,10 @@ const named = [
   ),
 ];
 
-it('the printable summary card and the answers to interview questions link only to case studies that exist', () => {
+it('the CAP summary sheet and the answers to practice interview questions link only to case studies that exist', () => {
   expect(named.filter((id) => !builtIn.includes(id))).toEqual([]);
 });
 
-it('every case study is mentioned on the CAP summary sheet or in the answer to an interview question', () => {
+it('every case study is mentioned on the CAP summary sheet or in the answer to a practice interview question', () => {
   expect(builtIn.filter((id) => !named.includes(id))).toEqual([]);
 });

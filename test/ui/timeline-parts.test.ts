@@ -15,7 +15,7 @@ import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 
 const SPAN = 300_000_000;
 
-test('on a five-minute timeline with idle time collapsed, interventions less than 0.5 s apart get distinct positions', () => {
+test('on a five-minute timeline with idle time collapsed, user actions less than 0.5 s apart get distinct positions', () => {
   const acts = [18_000_000, 18_200_000, 18_450_000, 56_000_000];
   const places = acts.map(foldedScale(SPAN, acts).x);
   for (const [i, place] of places.slice(1).entries()) {
@@ -46,7 +46,7 @@ test('the timeline scale that collapses idle time is monotonic and invertible', 
   );
 });
 
-test('branches with the same generated name are distinguished by their branch time', () => {
+test('timeline branches with the same generated name are distinguished by a time suffix', () => {
   const scenario = builtIn('mumbai')!;
   const context = {
     says,
@@ -87,7 +87,7 @@ const paid = (client: number, invokedAt: number, amount: number): OperationRecor
   finishedAt: invokedAt + 1,
 });
 
-test('when two branches make the same payment at different times, the branch comparison pairs the two', () => {
+test('comparing two timeline branches pairs up the same payment made at different times', () => {
   const here = (at: number, amount = 300, client = 1): OperationDifference => ({
     here: paid(client, at, amount),
     there: null,
@@ -111,7 +111,7 @@ test('when two branches make the same payment at different times, the branch com
   expect(paired([there(4, 'declined'), here(5)])).toEqual([]);
 });
 
-test('the branch comparison distinguishes refused payments from payments that were acknowledged but lost', () => {
+test('comparing two timeline branches distinguishes refused payments from payments that were acknowledged but lost', () => {
   const fared = (...fates: OperationDifference['fates']): OperationDifference => ({
     here: paid(1, 1, 300),
     there: paid(1, 1, 300),

@@ -47,7 +47,7 @@ test('arrow, Home and End keys move the playhead without changing the run @prove
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'in the language %s, the timeline panel can compare, rename and reopen a branch @prove',
+  'in the language %s, the timeline panel can compare, rename and reopen an alternative branch of the run @prove',
   async (language) => {
     const house = await partitionedRun(language);
     const says = await loadTime(language);
@@ -88,7 +88,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   },
 );
 
-test('an intervention in the past shows a notice about the new branch @prove', async () => {
+test('cutting a link after rewinding shows a notice that a new timeline branch begins @prove', async () => {
   const house = await partitionedRun();
   const says = await loadTime('en');
   const { actions } = house;

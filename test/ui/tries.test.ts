@@ -43,7 +43,7 @@ function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   return { captions: [...captions], ...theatre.state() };
 }
 
-it('a demo performs each action at its scheduled time, even when the user skips ahead @prove', () => {
+it('a case study’s scripted demo performs each action at its scheduled time, even when the user skips ahead @prove', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
   const one = system.tries!.find(({ id }) => id === 'say-how-old')!;
   const { run } = play(system, one, true);
@@ -60,7 +60,7 @@ function whileLoading() {
   app.actions.setMode('ap');
   theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_000_000, 300_000);
   app.actions.openStage('edge');
-  // Stop while the new scenario loads: the store already has its mode (CP) but still shows `mumbai`.
+  // Stop halfway through loading `edge`: its mode (CP) is already set, but the scenario is still `mumbai`.
   theatre.until(({ mode }) => mode === 'cp');
   expect(theatre.state().scenario.name).toBe('mumbai');
   return theatre;
@@ -84,7 +84,7 @@ describe('while a case study’s scenario is still loading', () => {
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
-  it('pressing “Side by side” compares the strategies of the case study being loaded, not the consistency modes @prove', async () => {
+  it('“Side by side” compares that case study’s alternative designs, not the CP and AP modes @prove', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();

@@ -65,7 +65,7 @@ describe('the sentence that says how many replicas the read and write quorums sh
   });
 });
 
-describe('the quorum panel’s text on what each side of a partition can do', () => {
+describe('the quorum panel’s description of a partition', () => {
   it('says for each side whether it can write and read', async () => {
     expect((await panelText(five, { write: 1, read: 3 })).cuts[0]).toBe(
       'If South Mumbai is cut off: South (2 of 5) can write, but not read; North (3 of 5) can do both.',
@@ -84,7 +84,7 @@ describe('the quorum panel’s text on what each side of a partition can do', ()
     expect((await panelText(threeOfFive, {})).cuts.join(' ')).not.toContain('fallback');
   });
 
-  it('describes each region separately if regions on the same side of a partition differ in read or write availability', async () => {
+  it('describes hosts on the same side separately if region-local quorums give them different availability', async () => {
     const { cuts } = await panelText(regions, { read: 'LOCAL_ONE', write: 'LOCAL_QUORUM' });
     // The cut leaves one northern host without a LOCAL_QUORUM; the rest of its region still has one.
     expect(cuts[1]).toBe(
@@ -112,7 +112,7 @@ describe('the quorum panel’s text on what each side of a partition can do', ()
     );
   });
 
-  it('an unnamed side with many sites is called “everybody else”', async () => {
+  it('calls an unnamed side with many sites “everybody else”', async () => {
     const worli = [{ id: 'worli', fibres: ['coast-road', 'mahim-causeway'], groups: [] }];
     expect((await panelText({ ...five, cuts: worli }, {})).cuts[0]).toBe(
       'If Worli is cut off: Worli (1 of 5) can neither write nor read; everybody else (4 of 5) can do both.',
@@ -122,7 +122,7 @@ describe('the quorum panel’s text on what each side of a partition can do', ()
     );
   });
 
-  it('reports when a cut causes no partition', async () => {
+  it('reports no partition if messages can be rerouted around the cut link', async () => {
     const oneCable = [{ id: 'harbour', fibres: ['harbour'], groups: [] }];
     expect((await panelText({ ...five, cuts: oneCable }, {})).cuts[0]).toBe(
       'If harbour is cut off: messages are rerouted, so there is no partition.',

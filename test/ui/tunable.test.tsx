@@ -28,7 +28,7 @@ const settingsOf = (house: RenderedApp) =>
   Object.fromEntries(house.state().run.settings.map(({ path, value }) => [path, value]));
 
 describe('the quorum settings panel', () => {
-  it('the panel opens from a button that appears only in Tunable mode, and it explains the quorum overlap @prove', async () => {
+  it('opens from a button that appears only in Tunable mode, and explains the quorum overlap @prove', async () => {
     const house = await renderFreePlay();
     expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
     const dialog = await openTunable(house);
@@ -46,7 +46,7 @@ describe('the quorum settings panel', () => {
     );
   });
 
-  it('the panel opens from the menu in CP mode, and changing a setting switches the mode to Tunable @prove', async () => {
+  it('opens from the menu in CP mode, and switches to Tunable mode when a setting is changed @prove', async () => {
     const house = await renderFreePlay();
     openMenu(house);
     click(/^Quorum settings/);
@@ -59,7 +59,7 @@ describe('the quorum settings panel', () => {
     expect(numberOf('Write quorum (W)')).toHaveValue(4);
   });
 
-  it('updates settings, controls and text when a quorum is set by number or by level name @prove', async () => {
+  it('updates settings, controls and text when a quorum is set by number or by consistency level, such as ONE @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
@@ -132,7 +132,7 @@ describe('the quorum settings panel', () => {
     expect(copies()).toHaveLength(5);
   });
 
-  it('when “As shipped” is on, the panel marks the settings that come from the real systems’ defaults @prove', async () => {
+  it('marks the settings taken from the real database’s defaults while those are on (“As shipped”) @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
@@ -158,7 +158,7 @@ describe('the quorum settings panel', () => {
     ).toHaveLength(6);
   });
 
-  it('applies every click of a rapid sequence on a stepper @prove', async () => {
+  it('raises R by two when its “One more” button is clicked twice in quick succession @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     const more = get.button('Read quorum (R): How many replicas: One more');
@@ -204,8 +204,8 @@ describe('the quorum settings panel', () => {
   });
 });
 
-describe('a run with custom quorums', () => {
-  it('when the quorums change, the same interventions are replayed and the new quorums are stored in the link @prove', async () => {
+describe('custom read and write quorums', () => {
+  it('changing them replays the user’s partition and payment, and stores them in the share link @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     house.actions.cut(mumbai.cuts[0]!.fibres);
@@ -222,7 +222,7 @@ describe('a run with custom quorums', () => {
     expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
   });
 
-  it('a switch to AP drops the custom quorum settings, and a switch back to the Tunable mode restores them @prove', async () => {
+  it('are dropped on a switch to AP and restored on a switch back to Tunable mode @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     change(numberOf('Write quorum (W)'), '4');
@@ -235,7 +235,7 @@ describe('a run with custom quorums', () => {
     expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
   });
 
-  it('warns when a service’s own consistency level overrides AP @prove', async () => {
+  it('trigger a warning if they come from a scenario file and override AP mode @prove', async () => {
     const house = await renderFreePlay();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {
@@ -258,7 +258,7 @@ describe('a run with custom quorums', () => {
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
-  it('the quorum settings link to an example in which overlapping quorums violate linearizability @prove', async () => {
+  it('their settings panel links to an example in which overlapping quorums violate linearizability @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');

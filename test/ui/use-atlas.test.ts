@@ -7,7 +7,7 @@ import { runOf } from '../engine/runs.ts';
 
 const india = (mode: Mode) => createSimulation(runOf({ scenario: 'india', mode })).scenario;
 
-test('the map geometry is reused across mode changes and rebuilt when the links change', async () => {
+test('the map geometry is reused when the mode changes from CP to AP, and rebuilt when network links change', async () => {
   const { result, rerender } = renderHook(useAtlas, { initialProps: india('cp') });
   await waitFor(() => expect(result.current.id).toBe('india'));
   const atlas = result.current;

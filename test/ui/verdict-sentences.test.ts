@@ -33,7 +33,7 @@ const openingRun: Run = runOf({
 const opening = simulated(openingRun, ms(3000));
 
 describe('the text that explains the double spend in the guided intro', () => {
-  test('states the double spend and its cause without citing a message that was never sent', () => {
+  test('states the amount overspent and names the partition as the cause', () => {
     const [said, ...more] = violationProofs(opening);
     expect(more).toEqual([]);
     expect(said).toMatchObject({
@@ -94,11 +94,11 @@ function only(run: Partial<Run>, until: number): [string, string] {
   return [said[0]!.headline, said[0]!.cause];
 }
 
-describe('the stated cause of a stale read', () => {
+describe('the explanation of a stale read', () => {
   const stale = (after: string): string =>
     `Ravi was shown ₹600, ${after} after Asha’s payment made it ₹500.`;
 
-  test('if the update was still in flight, the stated cause is replication lag', () => {
+  test('blames replication lag if the update was still in flight', () => {
     const interventions = [pay(ms(1600), 'asha', 100), check(ms(1610), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('10\u00a0ms'),
@@ -114,7 +114,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('the partition is given as the cause if the update was never sent', () => {
+  test('blames the partition if the update was never sent', () => {
     const interventions = [{ ...cut }, pay(ms(2600), 'asha', 100), check(ms(2700), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('100\u00a0ms'),
@@ -122,7 +122,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('the explanation lists the cut links one by one if the scenario defines no named partition', () => {
+  test('lists every cut link if the scenario has no predefined partition that explains the read', () => {
     const fibres = ['western-line', 'airoli', 'sion-panvel-bridge'];
     const west = [{ kind: 'cut', at: ms(1600), fibres } as const];
     const without = { ...mumbai, cuts: [] };
@@ -130,14 +130,14 @@ describe('the stated cause of a stale read', () => {
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
       'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
-    // For contrast, use the default scenario. It has a named partition that alone explains the stale read, so only that
-    // partition's two links are listed.
+    // For contrast, the default scenario has a named partition that is enough to explain the stale read, so the
+    // explanation lists only that partition's two links.
     expect(only({ interventions }, 3000)[1]).toBe(
       'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
   });
 
-  test('if a lossy link dropped the update, the stated cause is message loss', () => {
+  test('blames message loss if a lossy link dropped the update', () => {
     const lossy = [
       ...settings('transport', 'datagram'),
       ...['western-line', 'airoli'].flatMap((id) => settings(`fibres.${id}.loss`, 1)),
@@ -149,7 +149,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('the cause is a crash if the replica was down when the update was sent', () => {
+  test('blames a crash if the replica was down when the update was sent', () => {
     const interventions: Run['interventions'] = [
       { kind: 'crash', at: ms(1190), host: 'andheri' },
       pay(ms(1200), 'asha', 100),
@@ -162,7 +162,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('when a replica was unreachable for longer than the hinted handoff window, the explanation says that no hint was kept', () => {
+  test('blames a missing hint if the replica was unreachable for longer than the hinted handoff window', () => {
     const forgetful = [
       ...settings('services.main.dynamo.hintWindow', ms(500)),
       ...settings('services.main.dynamo.antiEntropyInterval', 0),
@@ -180,7 +180,7 @@ describe('the stated cause of a stale read', () => {
     ]);
   });
 
-  test('if a read misses an unacknowledged payment, the explanation cites an earlier read that saw the payment', () => {
+  test('cites an earlier read that saw the missed payment, if that payment was never acknowledged', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),
@@ -227,7 +227,7 @@ test('when a run has a double spend and then a write lost to clock skew, each vi
   ]);
 });
 
-test('the explanation of a violation names the links, replicas and clients involved, even if these are background clients', () => {
+test('the explanation of a violation in background traffic names the links, replicas and clients involved', () => {
   const crowd = (seed: number, until: number) =>
     violationProofs(
       simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed }), ms(until)),
@@ -256,7 +256,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     return [headline, cause];
   };
 
-  test('the explanation describes a client that no longer sees its own payment after a crash', () => {
+  test('describes a client that no longer sees its own payment after a crash', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.crash(0);
@@ -299,7 +299,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     ]);
   });
 
-  test('if a read misses a payment with no partition and before any replication message is sent, the explanation blames a race', () => {
+  test('blames a race for a stale read when there is no partition and no replication message has been sent yet', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.check(1);
@@ -317,7 +317,7 @@ describe('the explanation of a violation in a hand-built history', () => {
       'block',
       'Worli could not hear Nariman Point, so the replica that answered Ravi did not know of Asha’s ₹1.',
     ],
-  ])('the explanation says why a replication message was dropped: %s', (why, cause) => {
+  ])('says why a replication message was dropped when the reason is `%s`', (why, cause) => {
     const stage = new MeasureHarness();
     stage.die(stage.send(stage.pay(0), 0, 1), why);
     stage.check(1);
@@ -325,7 +325,7 @@ describe('the explanation of a violation in a hand-built history', () => {
   });
 });
 
-test('the double-spend text counts all payments from the same balance, not just the two in the proof', () => {
+test('the double-spend text counts all payments from the same balance, not just the two that prove the violation', () => {
   const parts = { kind: 'cut', at: ms(1500), fibres: [...ISLAND, 'sion-panvel-bridge', 'airoli'] };
   const interventions = (third: number): Run['interventions'] => [
     { ...parts, kind: 'cut' },

@@ -36,7 +36,7 @@ async function seeWhy(
 const isViolated = ({ violations }: RunSummary): boolean => violations.length === 1;
 const EARLIER = pay(ms(1200), 'asha', 100);
 
-describe('the “See why” panel', () => {
+describe('the “See why” panel, which explains a run’s linearizability verdict', () => {
   it('lists every violation with its cause and shows the proof of the selected one @prove', async () => {
     const house = await crowd(3);
     const { violations } = house.state().slice;
@@ -45,7 +45,7 @@ describe('the “See why” panel', () => {
     const list = within(dialog).getAllByRole('list').at(-1)!;
     const entries = within(list).getAllByRole('button');
     expect(entries.length).toBe(violations.length);
-    // The matcher normalizes non-breaking spaces, so the expected text must too.
+    // `toHaveTextContent` turns non-breaking spaces into plain ones, so do the same to the expected text.
     const lead = (): string =>
       (dialog.querySelector('.panel-lead')?.textContent ?? '').replaceAll('\u00a0', ' ');
     const rows = (): number => within(dialog).getAllByRole('row').length - 1;

@@ -86,7 +86,7 @@ test('the explanation says that nothing was written if a payment timed out befor
   );
 });
 
-test('a timed-out payment is explained as possibly having happened, whereas a timed-out read just says “no answer”', () => {
+test('the explanation says that a timed-out payment may have happened, but only “No answer” for a timed-out read', () => {
   const paid = timedOut(pay, ms(5000));
   expect(paid).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
   expect(explanationOf(EN, paid, 'nariman-point')).toBe(

@@ -23,7 +23,7 @@ export interface AppHarness {
   /** Runs one animation frame of `elapsedMs` and delivers the resulting messages. */
   readonly frame: (elapsedMs?: number) => void;
   readonly frames: (count: number, elapsedMs?: number) => void;
-  /** Runs frames until `done` and returns the elapsed wall time. Throws after `screenMs`. */
+  /** Runs frames until `done` is true, and returns their total duration in ms. Throws if that exceeds `screenMs`. */
   readonly until: (done: (state: State) => boolean, screenMs?: number) => number;
   readonly saved: Map<string, string>;
   readonly tab: Map<string, string>;

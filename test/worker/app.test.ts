@@ -20,9 +20,9 @@ function afterCrisis(): AppHarness {
   return harness;
 }
 
-describe('interventions in free play', () => {
+describe('user actions outside the guided intro', () => {
   test.each([1, 2, 3])(
-    'cuts are applied in order when a third is made %i frames after the first two',
+    'three link cuts are applied in order when the third comes %i frames after the first two',
     (frames) => {
       const harness = freePlay();
       const { actions } = harness.app;
@@ -38,7 +38,7 @@ describe('interventions in free play', () => {
     },
   );
 
-  test('changing the mode replays the same interventions up to the same time @prove', () => {
+  test('changing the consistency mode replays the same cuts and payments up to the same simulated time @prove', () => {
     const harness = afterCrisis();
     const before = harness.state();
     expect(before.slice.verdict).toBe('ok');
@@ -53,7 +53,7 @@ describe('interventions in free play', () => {
     expect(harness.state().branches.length).toBe(2);
   });
 
-  test('while the run is being replayed in a new mode, a share link omits the old run’s outdated hash', () => {
+  test('while the run is being replayed in a new mode, a share link omits the previous run’s trace hash', () => {
     const harness = afterCrisis();
     harness.app.actions.play(false);
     const hash = () => linkOf(harness).prefixHash;
@@ -118,7 +118,7 @@ describe('interventions in free play', () => {
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('when a cut only reroutes traffic, the notice names the detour and the last link to cut for a partition', () => {
+  test('when a cut only reroutes traffic, the notice names the detour and the one further cut that would cause a partition', () => {
     const harness = freePlay();
     harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
     harness.until((state) => state.notice !== null);
@@ -178,7 +178,7 @@ describe('playback speed', () => {
     expect((harness.app.frame()?.time ?? 0) - before).toBeLessThan(200_000);
   });
 
-  test('stepping back and forward returns to the same time and hash', () => {
+  test('stepping back and forward returns to the same simulated time and trace hash', () => {
     const harness = afterCrisis();
     const { playhead, slice } = harness.state();
     for (const direction of [-1, -1, 1, 1] as const) {
@@ -191,8 +191,8 @@ describe('playback speed', () => {
   });
 });
 
-describe('restoring a run from a share link or after a page reload', () => {
-  test('a shared link opens paused at the same time and skips the guided intro @prove', () => {
+describe('opening a run from a share link, a file or the autosave', () => {
+  test('a share link opens paused at the sender’s playback position and skips the guided intro @prove', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });
@@ -226,7 +226,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     expect(receiver.state().slice.time).toBe(playhead);
   });
 
-  test('when a link is pasted, the current run stays on screen until the link’s run has been simulated to its playhead', () => {
+  test('when a share link is pasted, the current run stays on screen until the shared run has been replayed', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ lookMs: 7, frameMs: 200 });
@@ -246,7 +246,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     expect(receiver.state().replaying).toBeNull();
   });
 
-  test('warns if the trace hash or engine revision in a link does not match the receiver’s', () => {
+  test('the app warns if the trace hash or engine revision in a share link does not match the receiver’s', () => {
     const sender = afterCrisis();
     const link = linkOf(sender);
     const noticeFor = (changed: typeof link): unknown => {
@@ -261,7 +261,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     expect(noticeFor(newer)).toBe('otherRevision');
   });
 
-  test('opening an invalid link or file shows a notice and keeps the current run', () => {
+  test('opening an invalid share link or file shows a notice and keeps the current run', () => {
     const harness = freePlay();
     const { run } = harness.state();
     for (const fragment of ['', 'x', '1.', '1.AAAA', '9.AAAA', `1.${'A'.repeat(20_000)}`]) {
@@ -278,7 +278,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     }
   });
 
-  test('restores a run from a scenario file or from a saved run file', () => {
+  test('opening a scenario file or a saved run file loads it as the current run', () => {
     const harness = freePlay();
     const { scenario } = harness.state();
     harness.app.actions.play(false);
@@ -289,7 +289,7 @@ describe('restoring a run from a share link or after a page reload', () => {
     harness.until((state) => state.run.seed === 9);
   });
 
-  test('a reload restores the run, time and language', () => {
+  test('a page reload restores the run, the playback position and the language', () => {
     const before = afterCrisis();
     before.app.actions.setLanguage('hi');
     before.app.stop();
@@ -302,7 +302,7 @@ describe('restoring a run from a share link or after a page reload', () => {
   });
 });
 
-test('a cut’s position along a link is rounded to the nearest thousandth', () => {
+test('a cut’s position along a network link is rounded to the nearest thousandth', () => {
   const harness = freePlay();
   harness.app.actions.cut(['harbour'], [333.4]);
   harness.until((state) => 'harbour' in state.slice.cuts);

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** Browser Back and Forward must never rewind the run or drop a link. */
+/** Browser Back and Forward must never rewind the run or discard an opened share link. */
 import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
@@ -133,7 +133,7 @@ beforeAll(() => {
   });
 });
 
-test('Back closes nested panels one at a time, and Forward reopens them', async () => {
+test('the browser’s Back closes nested panels one at a time, and Forward reopens them', async () => {
   const { play, open } = await load();
   play('1');
   open('more');
@@ -156,7 +156,7 @@ test('Back closes nested panels one at a time, and Forward reopens them', async 
   expect([at, page.panel]).toEqual([0, null]);
 });
 
-test('after a case study is opened from the gallery, Back reopens the gallery and restores the previous run', async () => {
+test('after a case study is opened from the gallery, the browser’s Back reopens the gallery and restores the previous run', async () => {
   const { play, open, turn } = await load();
   play('first');
   const close = open('systems');
@@ -201,7 +201,7 @@ test('with panels open over a side-by-side comparison, the browser’s Back clos
   expect(close).toHaveBeenCalledOnce();
 });
 
-test('Back closes a panel, and neither Back nor Forward rewinds the run', async () => {
+test('the browser’s Back closes a panel, and neither Back nor Forward rewinds the simulation', async () => {
   const { play, open } = await load();
   play('1');
   open();
@@ -214,7 +214,7 @@ test('Back closes a panel, and neither Back nor Forward rewinds the run', async 
   expect(location.hash).toBe('#3');
 });
 
-test('after a reload with a panel open, pressing Back does not rewind the run', async () => {
+test('after a reload with a panel open, the browser’s Back does not rewind the simulation', async () => {
   const first = await load();
   first.play('1');
   first.open();
@@ -236,7 +236,7 @@ test('when the guided intro is started from a panel, closing that panel does not
   expect(page.shown).toBe(OPENING);
 });
 
-test('a link followed while a panel is open is loaded, and Back returns to the previous run', async () => {
+test('a share link followed while a panel is open is loaded, and the browser’s Back returns to the previous run', async () => {
   const { play, open } = await load();
   play('1');
   open();
@@ -261,7 +261,7 @@ test('when a panel opens while the previous panel’s `history.back()` is still 
   expect([page.panel, at]).toEqual([null, 0]);
 });
 
-test('with presenter view and a comparison both open, Back closes only the one opened last', async () => {
+test('with presenter view and a comparison both open, the browser’s Back closes only the one opened last', async () => {
   const { play } = await load();
   const { enterOverlay, leaveOverlay } = await import('../../src/ui/base/back.ts');
   const close = { beside: vi.fn<() => void>(), room: vi.fn<() => void>() };

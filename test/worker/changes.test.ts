@@ -47,7 +47,9 @@ describe('undo and redo of interventions and of changes to mode, settings or see
     const moment = (state: unknown): unknown => (state as unknown[]).slice(0, 4);
     for (const back of [1, 2]) {
       for (const [i, [kind]] of [...steps.entries()].toReversed()) {
-        expect(harness.state().canUndo, `${kind}, time ${back}`).toBe(true);
+        expect(harness.state().canUndo, `undo of "${kind}" is available in pass ${back}`).toBe(
+          true,
+        );
         const before = harness.state().run;
         actions.undo();
         harness.until((state) => state.run !== before && isShown(state));
@@ -75,7 +77,7 @@ describe('undo and redo of interventions and of changes to mode, settings or see
     actions.undo();
     harness.until((state) => state.mode === 'cp' && isShown(state));
     harness.frames(20);
-    // Undo keeps the AP run as a saved branch, which the original link lacked, so compare a link without branches.
+    // Undo keeps the AP run as a saved branch, so leave branches out when comparing the share links.
     expect(decodeLink(actions.link({ branches: false }).fragment)).toEqual(decodeLink(link));
     expect(harness.address.fragment).toBe(actions.link({}).fragment);
   });
@@ -110,7 +112,7 @@ describe('a replay that takes many frames to reach the playhead', () => {
     return harness;
   }
 
-  test('reports progress, keeps the previous run on screen, and can be cancelled instantly', () => {
+  test('after a mode change, the replay reports progress, keeps the previous run on screen, and can be cancelled instantly', () => {
     const harness = playedLong();
     const { actions } = harness.app;
     const before = harness.state();

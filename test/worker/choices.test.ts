@@ -73,7 +73,7 @@ it.each([
   ['trains', { strategy: 'guess' }, 'ap'],
   ['trains', { strategy: 'say-how-old' }, 'say-how-old'],
 ] as const)(
-  'a link to the case study %s with settings %j selects the options %s',
+  'in the case study %s, a run with the settings %j shows these options as selected in its UI controls: %s',
   (name, settings, expected) => {
     const record = recordOf(name);
     expect(chosen(record, runOf(record, settings)).join(' ')).toBe(expected);

@@ -1,4 +1,7 @@
-/** A worker releases its lock whether it is closed or killed, but only a killed worker counts as a failure. */
+/**
+ * Worker death is detected by the release of a Web Lock. Closing a worker also releases it, but must not count as a
+ * failure.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createBugSearch } from '../../src/store/jobs/bug-search.ts';
 import { createLaboratory } from '../../src/store/jobs/laboratory.ts';
@@ -44,7 +47,7 @@ test('a bug search reports a failure if its worker is killed, but not if it is s
   expect(alive()).toEqual([false, false, false]);
 });
 
-test('an experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
+test('a batch experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
   const { store, measure } = createLaboratory(openTrial);
   const now = () => ({ now: store.getState().now, broke: store.getState().broke });
   measure('levels');

@@ -91,7 +91,7 @@ function payWhileCutOff(harness: AppHarness): void {
   harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
 }
 
-describe('comparing three runs side by side', () => {
+describe('comparing runs side by side', () => {
   test('applies every intervention to all three runs, with the same results as when each runs alone @prove', () => {
     const harness = compared();
     const { actions } = harness.app;
@@ -192,8 +192,8 @@ test('in a comparison, the “As shipped” setting (the real systems’ default
   expectMatchesStandalone(harness);
 });
 
-describe('an intervention that one compared run would refuse', () => {
-  test('the intervention is applied if it has an effect in at least one of the compared runs', () => {
+describe('an intervention that one run of a side-by-side comparison would refuse', () => {
+  test('is still applied if it has an effect in at least one of the runs', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -213,7 +213,7 @@ describe('an intervention that one compared run would refuse', () => {
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('when made in the past, the intervention still creates a branch, and the old branch keeps the later interventions @prove', () => {
+  test('if made after seeking back, it still creates a timeline branch, and the original run is kept as the old branch @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -223,8 +223,7 @@ describe('an intervention that one compared run would refuse', () => {
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
-    // Compare with an AP run that lacks the first intervention, a cut. Cutting the same links again therefore changes
-    // that run, but not the main one.
+    // Add a compared AP run that lacks the first cut. Repeating that cut then changes the AP run, but not the main run.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
     actions.look(3 * SECOND);
     rest(harness);
@@ -241,7 +240,7 @@ describe('an intervention that one compared run would refuse', () => {
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('is still applied to the other run if the user acts again before the workers have replied @prove', () => {
+  test('is still applied to the run that accepts it, even if the user acts again before the workers reply @prove', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -258,7 +257,7 @@ describe('an intervention that one compared run would refuse', () => {
       actions.compare([]);
       actions.compare(beside({ ...of(run, 'ap'), interventions: [] }));
       rest(harness);
-      // The main run would refuse this cut, because it already has it. Only the compared run accepts it.
+      // The main run already has this cut, so only the compared run accepts it.
       actions.cut(ISLAND);
       harness.frame();
       second();
@@ -300,7 +299,7 @@ describe('an intervention that one compared run would refuse', () => {
   });
 });
 
-describe('the playhead in a comparison', () => {
+describe('the playhead in a side-by-side comparison of runs', () => {
   test('waits for an unresponsive worker, and resumes once that worker is replaced', () => {
     const harness = compared(['ap']);
     playUntil(harness, 2 * SECOND);
@@ -326,7 +325,7 @@ describe('the playhead in a comparison', () => {
   });
 });
 
-test('closing a comparison leaves the main run unchanged', () => {
+test('closing a side-by-side comparison leaves the main run unchanged', () => {
   const harness = compared();
   playUntil(harness, 3 * SECOND);
   rest(harness);
@@ -345,7 +344,7 @@ function failsUnderTunable(run: Run) {
   return simulated(run, 0);
 }
 
-test('a compared run that throws reports the failure without blocking playback', () => {
+test('when a compared run throws an error, the failure is reported and playback continues', () => {
   const harness = compared(['ap'], { createSimulation: failsUnderTunable });
   const [comparedRun] = harness.app.comparedApps();
   comparedRun?.actions.setMode('tunable');
@@ -374,7 +373,7 @@ test('when a compared run throws an error while a request is in flight, later in
   expect(harness.state().notice?.key).toBe('handNothing');
 });
 
-test('a saved link restores the same compared runs at the same time', () => {
+test('the autosaved URL restores the runs of a side-by-side comparison at the same playback position', () => {
   const harness = compared();
   harness.app.actions.cut(ISLAND);
   playUntil(harness, 3 * SECOND);

@@ -143,7 +143,7 @@ describe('a simulation worker that dies', () => {
     expectGivenUp({}, () => undefined);
   });
 
-  test('is not restarted again after repeated crashes, even if each restart first survives a long replay @prove', () => {
+  test('is no longer restarted if it keeps dying, even if it survives a long replay before each crash @prove', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
     expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
   });

@@ -16,7 +16,7 @@ const SITE = {
 };
 const FIGURES = { sites: [SITE, SITE, SITE], messages: 1, lostMerges: 0 };
 
-/** Creates the decision grid's store with two fake workers that reply only on the test's command. */
+/** Creates the store for the Decide panel's simulations, with two fake workers that reply only when told to. */
 function harness() {
   const workers: {
     question?: TaskQuestion;
@@ -58,7 +58,7 @@ function harness() {
   return { grid, workers, busy, measure, finish, state: grid.store.getState };
 }
 
-test('editing the decision grid’s inputs re-simulates only the affected cells', async () => {
+test('editing the inputs of the grid that compares consistency levels re-simulates only the affected cells', async () => {
   const { measure, finish, state } = harness();
   measure();
   expect(await finish()).toBe(4 * 9 * 20);
@@ -71,7 +71,7 @@ test('editing the decision grid’s inputs re-simulates only the affected cells'
   expect(state()).toMatchObject({ status: 'running', runs: 0, done: 0 });
 });
 
-test('when stopped, the consistency level comparison closes its workers at once, ignores late replies and can be resumed', async () => {
+test('when stopped, the grid that compares consistency levels closes its workers, ignores late replies and can be resumed', async () => {
   const { grid, workers, busy, measure, finish, state } = harness();
   measure();
   for (let i = 0; i < 4; i++) for (const worker of busy()) worker.answer();
@@ -83,7 +83,7 @@ test('when stopped, the consistency level comparison closes its workers at once,
   expect(await finish()).toBe(720 - 72);
 });
 
-test('the decision grid’s status becomes `failed` if a worker dies', async () => {
+test('the grid that compares consistency levels gets the status `failed` if one of its workers dies', async () => {
   const { workers, busy, measure, finish, state } = harness();
   measure();
   workers[1]!.die();

@@ -39,9 +39,9 @@ const told = (diagram: Diagram): unknown => ({
 const fresh = (run: Run, filter: Partial<DiagramFilter>): Diagram =>
   buildDiagram(new DiagramBuilder(run, PORTS), filter);
 
-describe('the diagram builder', () => {
+describe('the space-time diagram builder', () => {
   test.each(['cp', 'ap'] as const)(
-    'gives the same diagram regardless of earlier seeks (%s)',
+    'gives the same diagram regardless of earlier seeks (%s mode)',
     (mode) => {
       const run = runWith(mode);
       const builder = new DiagramBuilder(run, PORTS);

@@ -21,7 +21,7 @@ describe('the segments of the space-time diagram’s time axis', () => {
     ]);
   });
 
-  test('the time axis omits the time before the start of the retained log', () => {
+  test('the time axis starts no earlier than the start of the message log', () => {
     expect(stretchesOf(PAYMENTS, 60_150, SPAN, 1000)).toEqual([
       { from: 60_000, to: 60_150, width: 150 },
     ]);

@@ -91,7 +91,7 @@ test('comparing two histories lists exactly the operations whose outcomes differ
   );
 });
 
-test('for two runs whose partitions heal 200 ms apart, the diff matches a brute-force comparison', () => {
+test('for two runs whose partitions heal 200 ms apart, the diff of operation outcomes matches a brute-force comparison', () => {
   const crowd: Run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap' });
   const healed = (at: number): Run => ({
     ...crowd,
@@ -110,7 +110,7 @@ test('for two runs whose partitions heal 200 ms apart, the diff matches a brute-
   expect(linesOf(operations)).toEqual(bruteForce(sides[0]!, sides[1]!));
 });
 
-test('a branch without changes equals the original run at 50 random times @prove', () => {
+test('forking a run without changing it reproduces the original run, for 50 random fork times @prove', () => {
   const run = runWith('ap');
   const host = new RunHost(checkpointAt(run, 4_500_000), { createSimulation, wallMs: () => 0 });
   host.approach(4_500_000, Infinity);

@@ -25,8 +25,8 @@ function atRest(harness: AppHarness): void {
   harness.frame();
 }
 
-describe('a run too large for a link', () => {
-  test('a run that is too large for a link is saved to storage without a notice, and is restored after a reload @prove', () => {
+describe('a run too large for a share link', () => {
+  test('is saved to storage without a notice, and is restored after a reload @prove', () => {
     const before = freePlay();
     before.app.actions.openFile(JSON.stringify(LARGE));
     before.until((state) => state.scenario.name === 'large');
@@ -69,7 +69,7 @@ describe('a run too large for a link', () => {
     expect(harness.address.fragment).not.toBe('');
   });
 
-  test('has no link but round-trips through a file', () => {
+  test('gets no share link, but can be saved to a file and opened again', () => {
     const harness = freePlay();
     harness.app.actions.openFile(JSON.stringify(LARGE));
     harness.until((state) => state.scenario.name === 'large');
@@ -83,7 +83,7 @@ describe('a run too large for a link', () => {
   });
 });
 
-test('refuses to encode a link that compresses well but exceeds the decompression limit', () => {
+test('a share link is not created for a run that compresses well but exceeds the decompressed size limit', () => {
   const heal = { kind: 'heal', at: 1, fibres: mumbai.fibres.map(({ id }) => id) } as const;
   const timeline = Array.from({ length: 4000 }, () => ({ ...heal, fibres: [...heal.fibres] }));
   const run = runOf({ scenario: { ...mumbai, timeline } });
@@ -91,7 +91,7 @@ test('refuses to encode a link that compresses well but exceeds the decompressio
   expect(encodeLink({ run, ...moment })).toMatchObject({ problem: { kind: 'too-large' } });
 });
 
-describe('opening a file', () => {
+describe('opening a scenario file or run file', () => {
   const tooLarge = { key: 'file', parameters: { kind: 'too-large', limit: LIMITS.text } };
 
   test('rejects oversized text without parsing it', () => {
@@ -200,7 +200,7 @@ describe('opening a share link made with another revision of the simulation engi
     );
   });
 
-  test('the app says that the run is identical if its hash matches the one in the link', () => {
+  test('the app says that the run is identical if its trace hash matches the one in the share link', () => {
     const harness = openAppHarness({});
     const simulation = simulated(clean, ms(3500));
     const link = { playhead: ms(3500), prefixHash: simulation.prefixHash() };

@@ -54,7 +54,7 @@ const broken: Run = runOf({ seed: BROKEN_SEED });
 
 describe('a run whose simulation throws', () => {
   test.each([0, ms(3000), ms(7000)])(
-    'if it throws at %i µs, the app returns to the previous run and shows a notice',
+    'if it throws at %i µs of simulated time, the app returns to the previous run and shows a notice',
     (end) => {
       const harness = cutOff(engineThatBreaks(end));
       const { run } = harness.state();

@@ -8,7 +8,10 @@ import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, hostOf, clockOf } from './opening-run.ts';
 
-/** A `RunHost` that sends the event log. Its fake clock jumps 250 ms per reading, so rate limits never delay updates. */
+/**
+ * A `RunHost` that sends the event log. Its fake clock advances 250 ms on every call, so rate limits never delay
+ * updates.
+ */
 function watched(run: Run, wallMs = clockOf(250)): RunHost {
   const host = hostOf(run, wallMs);
   host.watch(true);
@@ -27,7 +30,7 @@ function feedAt(host: RunHost, time: number): readonly LogEvent[] {
 
 const TIMES = [900_000, 1_100_000, 1_900_000, 2_200_000, 2_450_000, 3_050_000, 3_900_000];
 
-describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode) => {
+describe.each(['cp', 'ap', 'tunable'] as const)('the event log in %s mode', (mode) => {
   test('after seeks in any order, the event log matches that of an uninterrupted run', () => {
     const host = watched(runWith(mode));
     for (const index of [6, 0, 3, 5, 1, 4, 2]) {
@@ -36,7 +39,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode)
     }
   });
 
-  test('follows the current branch after branching and after undo', () => {
+  test('shows the events of the current timeline branch after an intervention in the past and after undo', () => {
     const host = watched(runWith(mode));
     const before = feedAt(host, 3_900_000);
     feedAt(host, 1_200_000);
@@ -143,7 +146,7 @@ test('the main thread reconstructs the event log from deltas after any sequence 
   );
 });
 
-test('unchanged log events are not sent again', () => {
+test('the worker does not resend unchanged log events to the main thread', () => {
   const host = watched(runWith('cp', []));
   const sender = new FeedSender();
   const first = sender.pack(feedAt(host, 1_000_000));

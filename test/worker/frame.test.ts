@@ -38,7 +38,7 @@ const frame: fc.Arbitrary<Frame> = fc.record({
   flights: fc.array(flight, { maxLength: 60 }),
 });
 
-test('a frame round-trips through encoding and decoding', () => {
+test('an animation frame round-trips through encoding and decoding', () => {
   fc.assert(
     fc.property(frame, (sent) => {
       expect(decodeFrame(encodeFrame(sent))).toEqual(sent);
@@ -46,7 +46,7 @@ test('a frame round-trips through encoding and decoding', () => {
   );
 });
 
-test('encoding a frame reuses a buffer that is large enough, regardless of its old contents', () => {
+test('encoding an animation frame reuses a buffer that is large enough, regardless of its old contents', () => {
   fc.assert(
     fc.property(frame, frame, (first, second) => {
       const block = encodeFrame(first);
@@ -58,7 +58,7 @@ test('encoding a frame reuses a buffer that is large enough, regardless of its o
   );
 });
 
-test('decoding a truncated frame throws', () => {
+test('decoding a truncated animation frame throws', () => {
   fc.assert(
     fc.property(frame, fc.nat(), (sent, cut) => {
       const length = frameLength(sent.replicas.length, sent.flights.length);

@@ -37,7 +37,7 @@ test('a connected network is a single group with no availability label', () => {
   expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ statement: 'none' }]);
 });
 
-test('if a key is stored on only some hosts, each side of a partition counts only the replicas of the displayed key', () => {
+test('the replica count on each side of a partition includes only the hosts that store the displayed key', () => {
   const main = { ...mumbai.services['main']!, mode: 'tunable' as const, dynamo: { n: 3 } };
   const simulation = createSimulation({
     ...runOf({ scenario: { ...mumbai, services: { main } } }),
@@ -64,7 +64,7 @@ test('coordinator-only hosts do not count as replicas', () => {
   expect([kept.count, kept.most, copies.length]).toEqual([of, of, of]);
 });
 
-test('each side of a partition keeps its fill pattern in every mode, while what it can serve depends on the mode', () => {
+test('each side of a partition keeps its fill pattern on the map in every mode, while what it can serve depends on the mode', () => {
   const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
     sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.pattern, g.statement]);
   expect(statements('cp')).toEqual([
@@ -110,7 +110,7 @@ test('under AP, a partition side is labelled as answering on its own only if it 
   ]);
 });
 
-test('under Raft, whether a side of a partition has a majority is decided by the current voters only', () => {
+test('under Raft, only the current voters count towards a partition side’s majority', () => {
   const main: ServiceSettings = {
     ...mumbai.services['main']!,
     raft: { members: ['nariman-point', 'worli', 'vashi'] },
@@ -210,8 +210,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // Cut off two of Mumbai's three racks. The large side then has a local quorum in the other cities but not in Mumbai,
-  // so no single statement describes it.
+  // Cut off two of Mumbai's three racks. The large side then has a local quorum in every city but Mumbai, so it gets no
+  // overall status (`statement`).
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });

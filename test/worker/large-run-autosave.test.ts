@@ -31,7 +31,7 @@ function openTab(storage: Storage, tab: Storage) {
   const keeper = new Autosave({ storage, tab, address, workshop: late });
   const state = initialState(NOTHING_SAVED, false);
   return {
-    /** Saves the run with this seed. An empty `fragment` means that the run is too large for a link. */
+    /** Saves the run with this seed. An empty URL `fragment` means that the run is too large for a share link. */
     save: (seed: number, playhead: number, fragment = '') =>
       keeper.save({ ...state, run: RUNS[seed - 7]!, playhead }, true, () => fragment),
     left: () => {
@@ -44,7 +44,7 @@ function openTab(storage: Storage, tab: Storage) {
 /** A storage capacity too small to hold the saved run. */
 const FULL = 1_000;
 
-test('if shared storage is full, a tab saves its run in per-tab storage and clears the old run from shared storage', () => {
+test('if the storage shared by all tabs is full, a tab saves its run in per-tab storage and clears the older shared run', () => {
   const [shared, tab] = [storageOf(FULL), storageOf()];
   shared.setItem('cap-local-run', 'an older run');
   openTab(shared, tab).save(7, 5_000_000);
@@ -53,13 +53,13 @@ test('if shared storage is full, a tab saves its run in per-tab storage and clea
   expect(shared.getItem('cap-local-run')).toBe('');
 });
 
-test('if per-tab storage is full, the run is restored from shared storage', () => {
+test('if per-tab storage is full, an autosaved run is restored from the storage shared by all tabs', () => {
   const [shared, tab] = [storageOf(), storageOf(FULL)];
   openTab(shared, tab).save(7, 5_000_000);
   expect(openTab(shared, tab).left()).toEqual({ seed: 7, playhead: 5_000_000 });
 });
 
-test('a tab whose run is small enough to save as a link does not delete a large run that another tab saved', () => {
+test('a tab whose run is small enough to save as a share link does not delete a large run that another tab saved', () => {
   const shared = storageOf();
   openTab(shared, storageOf()).save(7, 5_000_000);
   const kept = shared.getItem('cap-local-run');

@@ -6,7 +6,7 @@ function scattered(n: number): number {
   return (Math.imul(n + 1, 2_654_435_761) >>> 0) % 1_000_000;
 }
 
-/** A valid scenario that is far too large for a link, with nearly the maximum number of clients. */
+/** A valid scenario that is far too large for a share link, with nearly the maximum number of clients. */
 export const LARGE: Scenario = {
   ...mumbai,
   name: 'large',

@@ -119,7 +119,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     expect(said()).toEqual(['intervened 1', 'frame 1']);
   });
 
-  describe('loading the full engine when a Raft-only run switches mode', () => {
+  describe('a Raft-only run that switches mode', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, question: 1, time: at };
@@ -143,7 +143,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'intervened 1', 'frame 1']);
     });
 
-    test('the full engine is loaded when a loaded run is continued from a checkpoint that contains a mode switch', async () => {
+    test('the full engine is loaded when an open run continues from a checkpoint that contains a mode switch', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
@@ -152,7 +152,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('the full engine is loaded if a checkpoint for an already loaded run has a mode switch on its redo stack', async () => {
+    test('the full engine is loaded when a run continues from a checkpoint whose redo stack holds a mode switch', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });
@@ -164,7 +164,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     });
   });
 
-  test('queues the messages that arrive while the engine loads, then handles them in order', async () => {
+  test('the worker queues the messages that arrive while the engine loads, then handles them in order', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));
@@ -181,7 +181,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     expect(fetches()).toBe(1);
   });
 
-  test('after a failed download, reports the error, handles the queued messages, and retries when another run needs the engine', async () => {
+  test('after a failed download, the worker reports it, handles queued messages, and retries for the next run that needs it', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));

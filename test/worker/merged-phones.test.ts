@@ -62,7 +62,7 @@ test('a replica of mergeable data is stale only if it lacks another replica’s 
   expect(both.stale).toEqual([true, true, true]);
 });
 
-test('a client’s card shows the outcome of its last request only if that request was for the key being viewed', () => {
+test('the UI shows the outcome of a client’s last request only if that request was for the key being viewed', () => {
   const said: Intervention = {
     kind: 'invoke',
     at: 3 * SECOND,

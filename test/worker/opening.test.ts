@@ -213,7 +213,7 @@ describe('the guided intro, played with its fixed random seed', () => {
     for (const end of ends) expect(end).toEqual(ends[0]);
   });
 
-  test('has no violation or failure before the cut in any mode', () => {
+  test('has no violation or failed request before the partition, in any mode', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     const { run, playhead } = harness.state();
@@ -367,7 +367,7 @@ describe('user input during the guided intro', () => {
 
 const SEEDS = process.env['PROVE'] ? 50 : 12;
 
-test(`the guided intro’s claims hold for ${SEEDS} seeds @prove`, () => {
+test(`the guided intro shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds @prove`, () => {
   let exact = 0;
   const harness = openAppHarness({ frameMs: 90 });
   const seeds = new Set<number>();
@@ -393,6 +393,6 @@ test(`the guided intro’s claims hold for ${SEEDS} seeds @prove`, () => {
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 
-test('a fresh app starts with the guided intro’s fixed seed', () => {
+test('on a first visit, the app starts with the guided intro’s fixed random seed', () => {
   expect(openAppHarness().state().run.seed).toBe(OPENING_SEED);
 });

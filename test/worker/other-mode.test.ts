@@ -46,7 +46,7 @@ function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
 }
 
 /**
- * Asserts that the dashboard's chart data for `mode` matches a separate simulation for 60 frames, and ends up at the
+ * Asserts that, over 60 frames, the chart data for `mode` matches a separate simulation and catches up with the
  * playhead.
  */
 function expectToFollow(harness: AppHarness, mode: Mode): void {
@@ -85,10 +85,10 @@ describe('the chart line that shows the same run under another consistency mode'
   );
 
   test.each<[string, Partial<LinkContent>, AppHarnessOptions]>([
-    ['for a link', {}, {}],
-    ['for a locked link', { lock: 'play' }, {}],
-    ['within another page', {}, { embedded: true }],
-    ['on one core', {}, { device: { hardwareConcurrency: 1 } }],
+    ['for a share link', {}, {}],
+    ['for a read-only share link', { lock: 'play' }, {}],
+    ['when the app is embedded', {}, { embedded: true }],
+    ['on a single-core device', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
   ])('appears within a second %s, and keeps up with playback @prove', (_, link, options) => {
     const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
@@ -114,13 +114,13 @@ describe('the chart line that shows the same run under another consistency mode'
   test.each<[string, (harness: AppHarness) => void, Mode]>([
     ['a seek back', ({ app }) => app.actions.look(ms(2000)), 'ap'],
     ['a seek ahead', ({ app }) => app.actions.look(ms(9000)), 'ap'],
-    ['a repair', ({ app }) => app.actions.repairAll(), 'ap'],
+    ['“Repair all”', ({ app }) => app.actions.repairAll(), 'ap'],
     ['undo', ({ app }) => app.actions.undo(), 'ap'],
-    ['another seed', ({ app }) => app.actions.anotherSeed(), 'ap'],
-    ['less traffic', ({ app }) => app.actions.refit('crowd.size', 4), 'ap'],
-    ['a press on Tunable', ({ app }) => app.actions.setMode('tunable'), 'cp'],
-    ['another R', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
-    ['a new start', ({ app }) => app.actions.startAgain(), 'ap'],
+    ['a seed change', ({ app }) => app.actions.anotherSeed(), 'ap'],
+    ['a traffic reduction', ({ app }) => app.actions.refit('crowd.size', 4), 'ap'],
+    ['a switch to Tunable mode', ({ app }) => app.actions.setMode('tunable'), 'cp'],
+    ['a read quorum change', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
+    ['a restart of the run', ({ app }) => app.actions.startAgain(), 'ap'],
   ])('after %s, the line updates and never shows the previous run @prove', (_, change, mode) => {
     const harness = open({}, { besideFrames: 2 });
     harness.frames(40);
@@ -164,7 +164,7 @@ describe('the chart line that shows the same run under another consistency mode'
     }
   });
 
-  test('when its worker dies, the line recovers without showing a notice @prove', () => {
+  test('the line recovers without a notice if the worker that computes it dies @prove', () => {
     const harness = open();
     harness.frames(40);
     harness.breakLine();
@@ -198,13 +198,13 @@ describe('the chart line that shows the same run under another consistency mode'
 
   test.each<[string, (harness: AppHarness) => void]>([
     [
-      'side by side',
+      'comparing runs side by side',
       ({ app }) => app.actions.compare([{ run: { ...RUN, mode: 'ap' }, parked: [] }]),
     ],
     ['in a lesson', ({ app }) => app.store.setState({ lesson: { of: 'sunny', step: 0, talk: 0 } })],
-    ['in the opening', ({ app }) => app.actions.startOpening()],
-    ['on the page of upi', ({ app }) => app.actions.openStage('upi')],
-    ['on the page of paytm', ({ app }) => app.actions.openStage('paytm')],
+    ['in the guided intro', ({ app }) => app.actions.startOpening()],
+    ['in the UPI case study', ({ app }) => app.actions.openStage('upi')],
+    ['in the Paytm case study', ({ app }) => app.actions.openStage('paytm')],
   ])('the line is hidden when the app is %s', (_, enter) => {
     const harness = open();
     harness.frames(40);
@@ -233,7 +233,7 @@ describe('the chart line that shows the same run under another consistency mode'
   });
 });
 
-describe('a run that has to be replayed from the start', () => {
+describe('replacing the displayed run with another one', () => {
   /** A worker that takes about 2 s to replay the run, on a device with prefetching off. */
   const SLOW = {
     lookMs: 0.2,
@@ -257,7 +257,7 @@ describe('a run that has to be replayed from the start', () => {
     expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
   }
 
-  test('the charts update five times a second during the replay @prove', () => {
+  test('the charts update at least five times a second while the new run is replayed from the start @prove', () => {
     const harness = openAppHarness({ fragment: fragmentOf({ run: RUN, playhead: FAR }), ...SLOW });
     expectToFill(harness);
     harness.app.actions.setMode('tunable');
@@ -268,7 +268,7 @@ describe('a run that has to be replayed from the start', () => {
     expectToFill(harness);
   });
 
-  test('is abandoned at once when another mode is chosen @prove', () => {
+  test('a replay in progress is abandoned at once when the user chooses another mode @prove', () => {
     const harness = open({ playhead: FAR }, SLOW);
     harness.app.actions.setMode('ap');
     harness.until(({ replayed }) => replayed !== null);
@@ -277,7 +277,7 @@ describe('a run that has to be replayed from the start', () => {
     expectToFill(harness);
   });
 
-  test('shows the rewind animation if there is no traffic', () => {
+  test('a mode change shows the rewind animation if there is no background traffic', () => {
     const harness = open({ run: withClients(0) }, SLOW);
     harness.app.actions.setMode('ap');
     expect(harness.state().rewinding).toBe(true);
@@ -285,10 +285,10 @@ describe('a run that has to be replayed from the start', () => {
 
   test.each<[string, (harness: AppHarness) => void]>([
     ['a prefetched mode', ({ app }) => app.actions.setMode('ap')],
-    ['another mode', ({ app }) => app.actions.setMode('tunable')],
-    ['other settings', ({ app }) => app.actions.tune([R], 'tunable')],
+    ['Tunable mode', ({ app }) => app.actions.setMode('tunable')],
+    ['another read quorum', ({ app }) => app.actions.tune([R], 'tunable')],
     ['another seed', ({ app }) => app.actions.anotherSeed()],
-    ['other traffic', ({ app }) => app.actions.refit('crowd.size', 4)],
+    ['another traffic level', ({ app }) => app.actions.refit('crowd.size', 4)],
   ])(
     'if the user seeks back and chooses %s, the timeline keeps its length, even after undo and redo @prove',
     (_, change) => {

@@ -28,7 +28,7 @@ const early: Run = {
 };
 const handsOff = { measure: 'unanswered', service: 'orders', strategy: 'hands-off' } as const;
 
-it('the cached run of another strategy is continued when time advances, and restarted when time goes back', () => {
+it('a cached what-if run under another strategy (settings preset) continues as time advances, and restarts on a seek back', () => {
   const cache = new OtherRunCache();
   const others = [6, 9, 7].map((seconds) => {
     const simulation = simulated(early, seconds);
@@ -42,7 +42,7 @@ it('the cached run of another strategy is continued when time advances, and rest
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('a metric that reruns the simulation under another strategy keeps the settings that do not conflict with that strategy', () => {
+it('a metric that reruns the simulation under another strategy (settings preset) keeps the run’s non-conflicting settings', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];
@@ -62,7 +62,7 @@ it('a metric’s `last` option restricts it to recent operations, and the `times
 });
 
 it.each(whatif.grid!.columns)(
-  'in the grid of strategies and scenario variants, each cell opens a run of its column’s variant: %s',
+  'in a case study’s results grid, a cell opens a run with its row’s settings preset and its column’s scenario variant: %s',
   (variant) => {
     const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
     expect(run.scenario).toBe('whatif');
@@ -74,7 +74,7 @@ it.each(whatif.grid!.columns)(
 );
 
 it.each([whatif, monsoon])(
-  'in $scenario.name, removing the clients that have no workload does not change the trace hash',
+  'in the case study $scenario.name, removing the clients that have no workload does not change the trace hash',
   (system) => {
     const clients = system.scenario.clients.filter(({ workload }) => workload);
     expect(clients.length).toBeLessThan(system.scenario.clients.length);

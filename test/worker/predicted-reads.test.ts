@@ -6,8 +6,8 @@ import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 /**
- * Reads this close to the partition's start or end are ignored, because the network may change while they are in
- * flight.
+ * A read is ignored if it is sent within this time of the partition's start or end, because the network may change
+ * while the read is in flight.
  */
 const PATIENCE = SECOND;
 const TURNS = [20, 40].map((at) => at * SECOND);
@@ -23,7 +23,7 @@ const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
   TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
 
 test.each(['cut-cp', 'cut-dark'])(
-  'in the run %s, the map correctly predicts whether each read succeeds and how stale it is @prove',
+  'in the `trains` case study’s run %s, the predicted success and staleness of each read match the actual read @prove',
   (name) => {
     const run = runOf(name);
     const over = simulated(run, 60 * SECOND);

@@ -50,7 +50,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   return { ...harness, begun, rest, choose };
 }
 
-/** The state without `otherMode` (the other mode's chart line), which a data-saving device does not compute. */
+/** The state without `otherMode`, the chart data for a second mode, which is not computed in data-saver mode. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
 /** Waits until the other modes are prefetched, cuts the network at an earlier time, then seeks back to `AT`. */
@@ -116,12 +116,12 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test.each<[string, (harness: ReturnType<typeof openAtRest>) => void]>([
-    ['cuts', ({ app }) => app.actions.cut(ISLAND)],
-    ['looks back', ({ app }) => app.actions.look(ms(2000))],
-    ['takes it back', ({ app }) => app.actions.undo()],
-    ['takes another seed', ({ app }) => app.actions.anotherSeed()],
+    ['creates a partition', ({ app }) => app.actions.cut(ISLAND)],
+    ['seeks back', ({ app }) => app.actions.look(ms(2000))],
+    ['undoes the switch', ({ app }) => app.actions.undo()],
+    ['changes the seed', ({ app }) => app.actions.anotherSeed()],
   ])(
-    'if the user %s before the first frame is drawn, the result is the same as without prefetching',
+    'if the user %s right after switching to the mode, the result is the same as without prefetching',
     (_, act) => {
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
         const harness = openAtRest({ device });
@@ -145,7 +145,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test('a prefetched run always includes the latest intervention when shown, even if its worker is slow @prove', () => {
-    // Try several delays, so that one falls while the prefetching worker has yet to apply the intervention.
+    // Try several delays, so that at least once the mode changes before the worker has applied the intervention.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
       const { app, state, rest } = harness;
@@ -195,21 +195,21 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(begun).toEqual(MODES);
   });
 
-  test.each(['before', 'with'])(
+  test.each(['before', 'right after'])(
     'the replica inspector shows the new mode’s state if it is opened %s the mode change',
     (when) => {
       const { app, state, rest } = openAtRest();
       if (when === 'before') app.actions.openPanel('inspector');
       rest();
       app.actions.setMode('ap');
-      if (when === 'with') app.actions.openPanel('inspector');
+      if (when === 'right after') app.actions.openPanel('inspector');
       rest();
       expect(state().inside).toEqual(takeInspection(simulated({ ...RUN, mode: 'ap' }, AT)));
     },
   );
 
-  test.each(['before', 'with'])(
-    'the user’s selected key is displayed if it was selected %s the mode change',
+  test.each(['before', 'right after'])(
+    'selecting a key to view %s the mode change gives the same result as without prefetching',
     (when) => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
@@ -217,7 +217,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
         if (when === 'before') app.actions.lookAt(sight);
         rest();
         app.actions.setMode('ap');
-        if (when === 'with') app.actions.lookAt(sight);
+        if (when === 'right after') app.actions.lookAt(sight);
         rest();
         return state().slice;
       });
@@ -225,7 +225,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     },
   );
 
-  test.each(['with the press', 'as it plays'])(
+  test.each(['during the switch', 'during playback'])(
     'if its simulation fails %s, the app returns to the previous mode',
     (when) => {
       let fails = false;
@@ -244,11 +244,11 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
         createSimulation: (run) => failing(createSimulation(run)),
       });
       // Make the failure occur on the mode change itself: an open inspector queries the worker at that moment.
-      if (when === 'with the press') app.actions.openPanel('inspector');
+      if (when === 'during the switch') app.actions.openPanel('inspector');
       rest();
       fails = true;
       app.actions.setMode('ap');
-      if (when === 'as it plays') app.actions.play(true);
+      if (when === 'during playback') app.actions.play(true);
       until((now) => now.notice?.key === 'runFailed' && isShown(now));
       expect(state().run).toEqual(RUN);
       expectExact(state());
@@ -345,12 +345,12 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
 
 describe('conditions that limit the prefetching of other modes', () => {
   test.each<[string, AppHarnessOptions]>([
-    ['at 30 frames a second', { frameMs: 33 }],
-    ['of a run that takes no time', { lookMs: 0.01 }],
-    ['within another page', { embedded: true }],
-    ['on one core', { device: { hardwareConcurrency: 1 } }],
+    ['only 30 frames a second', { frameMs: 33 }],
+    ['a run that is quick to simulate', { lookMs: 0.01 }],
+    ['the app is embedded', { embedded: true }],
+    ['a single-core device', { device: { hardwareConcurrency: 1 } }],
   ])(
-    'prefetches only the one other mode that the charts draw for comparison (case: %s)',
+    'only the one other mode that the charts draw for comparison is prefetched (condition: %s)',
     (_, options) => {
       const { rest, begun } = openAtRest(options);
       rest();
@@ -384,7 +384,7 @@ describe('conditions that limit the prefetching of other modes', () => {
 
 describe('simulating the other modes in advance (prefetching)', () => {
   test.each<[string, AppHarnessOptions]>([
-    ['where data is saved', { device: { ...LAPTOP, connection: { saveData: true } } }],
+    ['in data-saver mode', { device: { ...LAPTOP, connection: { saveData: true } } }],
     ['on a low battery', { device: onBattery({ charging: false, level: 0.2 }) }],
   ])('prefetching is disabled %s', async (_, options) => {
     const { rest, workersOpened } = openAtRest(options);

@@ -88,14 +88,14 @@ test('the search for the next event finds one far in the future, and yields cont
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('a search that finds no next event does not simulate its time range twice @prove', () => {
+test('a search for the next event simulates its time range only once, even if it finds nothing @prove', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('the search for the next event never overruns its time limit, even if replicas change just after the limit @prove', () => {
+test('the search for the next event stops at the end of its time range, even if replicas change just afterwards @prove', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };

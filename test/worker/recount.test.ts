@@ -1,4 +1,4 @@
-/** Recomputes every metric of `mumbai` with 200 clients from its definition, using only the history. */
+/** Recomputes every metric from its definition and the history alone, for a Mumbai run with 200 clients. */
 import { expect, test } from 'vitest';
 import type { Mode, OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
@@ -81,7 +81,7 @@ function byPlace({ history, scenario }: Simulation) {
 }
 
 for (const mode of ['cp', 'ap'] as const) {
-  test(`${mode}: metrics match a recount with 200 clients, a partition and a client that changes sides @prove`, () => {
+  test(`in ${mode} mode with 200 clients and a partition, the metrics match values recomputed from the history @prove`, () => {
     const { run, simulation } = crowded(mode);
     const { history, scenario } = simulation;
     expect(history.length).toBeGreaterThan(2000);

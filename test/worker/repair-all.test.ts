@@ -116,7 +116,7 @@ test('when there is only one fault, “Repair all” shows the repair notice for
   });
 });
 
-test('right after an intervention, undo or redo, a copied share link has the new run’s trace hash or no hash at all', () => {
+test('a share link copied right after an intervention, undo or redo never carries an outdated trace hash', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.link({});

@@ -35,7 +35,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   ]);
   const again = simulation.flights(0).find(isSame)!;
   expect(again.sentAt).toBeGreaterThan(ms(2100));
-  // Advance until the retransmission (`again`) is sent. A heartbeat can make that happen sooner, so poll `sentAt`.
+  // Advance in small steps until the retransmission (`again`) is sent, since a heartbeat can make it earlier.
   while (again.sentAt >= simulation.now) simulation.runUntil(simulation.now + ms(1));
   const leaves = again.sentAt;
   const flying = takePicture(simulation).flights.filter((one) => isSame(one) && !one.died);

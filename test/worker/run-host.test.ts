@@ -26,7 +26,7 @@ const NERVOUS_MS = 0.7;
 describe('stepping a run frame by frame', () => {
   for (const mode of ['cp', 'ap'] as const) {
     for (const hertz of [30, 60, 144]) {
-      test(`gives the same hash as an uninterrupted run: ${mode} at ${hertz} Hz`, () => {
+      test(`gives the same trace hash as an uninterrupted run: ${mode} mode at ${hertz} Hz`, () => {
         const host = hostOf(runWith(mode), clockOf(NERVOUS_MS));
         for (let time = 0; time < 4_000_000; time += 1e6 / hertz) {
           host.work(8);
@@ -37,7 +37,7 @@ describe('stepping a run frame by frame', () => {
     }
   }
 
-  test('a frame has the same hash whatever frames were requested before it and whatever the time budget @prove', () => {
+  test('a frame has the same trace hash whatever frames were requested before it and whatever the time budget @prove', () => {
     const truth = new Map<number, number>();
     const hashOf = (time: number): number => {
       const known = truth.get(time) ?? simulated(runWith('ap'), time).prefixHash();
@@ -115,7 +115,7 @@ test('a request for a frame beyond the time simulated so far returns the latest 
   expect(time).toBeLessThan(60_000_000);
 });
 
-test('seeking back reproduces a bit-identical frame', () => {
+test('seeking back to an earlier time reproduces a bit-identical animation frame', () => {
   const host = hostOf(runWith('ap'));
   const times = [10_000, 1_020_000, 1_600_000, 2_015_000, 2_430_000, 3_050_000, 3_900_000];
   const first = times.map((time) => Array.from(host.frame(time, Infinity).block));
@@ -146,7 +146,7 @@ test('resuming from any simulation snapshot (keyframe) reproduces the same trace
 });
 
 describe('applying a user’s intervention, such as a cut, to a run in the worker', () => {
-  test('an intervention creates no branch if the user has not rewound', () => {
+  test('an intervention creates no timeline branch if the user has not rewound', () => {
     const host = hostOf(runWith('cp', []));
     host.work(Infinity);
     host.frame(1_200_000, Infinity);
@@ -157,7 +157,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     expect(checkpoint.run.interventions).toEqual([{ kind: 'cut', at: 1_200_001, fibres: ISLAND }]);
   });
 
-  test('creates a branch and keeps the old one if the user has rewound to an earlier time', () => {
+  test('creates a timeline branch and keeps the old one if the user has rewound to an earlier time', () => {
     const host = hostOf(runWith('cp', OPENING_INTERVENTIONS.slice(0, 2)));
     host.frame(2_500_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -206,7 +206,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     ]);
   });
 
-  test('undoing and then redoing an intervention restores the run’s hash', () => {
+  test('undoing and then redoing an intervention restores the run’s trace hash', () => {
     const host = hostOf(runWith('cp'));
     host.frame(3_500_000, Infinity);
     const hash = hashAt(host, 3_500_000);

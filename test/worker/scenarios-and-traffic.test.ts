@@ -74,7 +74,7 @@ describe('adding background traffic', () => {
     until((now) => now.scenario.clients.length === 2);
   });
 
-  it('keeps queues bounded under overload', () => {
+  it('replica queues stay bounded when the traffic overloads the service', () => {
     const { app, state, until } = freshPlay();
     app.actions.refit('crowd.size', 200);
     app.actions.refit('services.main.serviceMicros', 1000);

@@ -28,8 +28,8 @@ function opened(
 
 const paid = runOf({ mode: 'ap', interventions: [pay(1_200_001, 'asha', 100)] });
 
-describe('a shared link', () => {
-  test('a link always encodes its start time, but includes a trace hash only if it starts at the current playback position', () => {
+describe('a share link', () => {
+  test('always encodes its start time, but includes a trace hash only if it starts at the current playback position', () => {
     const harness = cutOff();
     const { playhead, slice } = harness.state();
     expect(linkOf(harness)).toMatchObject({ playhead, prefixHash: slice.prefixHash });
@@ -51,7 +51,7 @@ describe('a shared link', () => {
     expect(linkOf(harness, { title: ' ' })).toEqual(here);
   });
 
-  test('includes other branches unless the sender excludes them', () => {
+  test('includes the run’s other timeline branches unless the sender excludes them', () => {
     const harness = cutOff();
     const { actions } = harness.app;
     actions.setMode('ap');
@@ -62,13 +62,13 @@ describe('a shared link', () => {
   });
 });
 
-describe('opening a shared link', () => {
+describe('opening a share link', () => {
   const link = { run: paid, playhead: 2 * SECOND, language: 'hi-Latn' } as const;
 
   test.each([
-    ['what the browser was told comes first', ['hi-IN', 'en'], 'hi'],
-    ['of languages that the page does not speak the next one counts', ['mr', 'en-GB'], 'en'],
-    ['only where nothing is known the sender’s does', ['mr'], 'hi-Latn'],
+    ['the browser’s first choice wins', ['hi-IN', 'en'], 'hi'],
+    ['an unsupported browser language is skipped', ['mr', 'en-GB'], 'en'],
+    ['the link’s is used if no browser language is supported', ['mr'], 'hi-Latn'],
   ] as const)(
     'chooses the page’s language from the browser’s list and the link (%s)',
     (_, languages, expected) => {
@@ -81,7 +81,7 @@ describe('opening a shared link', () => {
     expect(opened(link, { languages: ['hi'], saved }).state().language).toBe('en');
   });
 
-  test('uses the link’s language when embedded', () => {
+  test('uses the link’s language when the app is embedded in another page', () => {
     const saved = new Map([['cap-local', JSON.stringify({ language: 'en' })]]);
     const options = { languages: ['en'], embedded: true };
     expect(opened(link, options).state().language).toBe('hi-Latn');
@@ -142,7 +142,7 @@ describe('opening a shared link', () => {
     expect(harness.state().notice).toBeNull();
   });
 
-  test('restores its branches and produces the same link when shared again', () => {
+  test('restores its timeline branches and produces the same link when shared again', () => {
     const sender = cutOff();
     sender.app.actions.setMode('ap');
     sender.until((state) => state.mode === 'ap' && state.branches.length === 1);
@@ -163,7 +163,7 @@ describe('opening a shared link', () => {
     expect(harness.state().run).toEqual(left!.run);
   });
 
-  test('restores the time, branch and compared runs', () => {
+  test('restores the playback position, the timeline branch and the runs compared side by side', () => {
     const sender = cutOff();
     const { actions } = sender.app;
     actions.setMode('ap');
@@ -196,7 +196,7 @@ describe('opening a shared link', () => {
     expect(harness.app.actions.link({}).fragment).toBe(fragment);
   });
 
-  test('a locked link allows playback but refuses every change until it is unlocked', () => {
+  test('a locked (read-only) link allows playback but refuses every change until it is unlocked', () => {
     const harness = opened({ run: paid, playhead: 2 * SECOND, lock: 'play' });
     const { actions } = harness.app;
     harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
@@ -234,7 +234,7 @@ describe('opening a shared link', () => {
     harness.until((state) => state.run.interventions.some(({ kind }) => kind === 'cut'));
   });
 
-  test('a locked link lets the user change a compared run’s mode, but not any run’s settings', () => {
+  test('a locked (read-only) link lets the user change a compared run’s mode, but not any run’s settings', () => {
     const harness = opened({
       run: paid,
       playhead: 2 * SECOND,
@@ -282,7 +282,7 @@ describe('opening a shared link', () => {
     }
   });
 
-  test('the shared run keeps its title and lock after a reload, but loses them when another scenario is opened', () => {
+  test('the shared run keeps its title and read-only lock after a reload, but loses them when another scenario is opened', () => {
     const before = opened({ run: paid, playhead: 2 * SECOND, title: 'Look', lock: 'play' });
     before.until((state) => state.slice.time === 2 * SECOND);
     before.app.stop();
@@ -294,7 +294,7 @@ describe('opening a shared link', () => {
   });
 });
 
-test('a link restores the service and key that its sender was viewing @prove', () => {
+test('a share link restores the service and key that its sender was viewing @prove', () => {
   const run = { scenario: 'merging', settings: [], seed: 7, interventions: [], engineRevision: 1 };
   const seats = { service: 'seats', key: 'seats' };
   const sender = opened({ run, playhead: SECOND });

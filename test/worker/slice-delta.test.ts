@@ -104,7 +104,7 @@ function after(
   }
 }
 
-test('the receiver rebuilds the run summary from deltas, whatever edits are made to its lists', () => {
+test('the main thread rebuilds the run summary from the worker’s deltas, whatever edits are made to its lists', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const sender = new SliceSender();
@@ -134,7 +134,7 @@ const CROWD = runOf({
   ],
 });
 
-test('under traffic, the worker sends only the changes to a run summary, and the receiver rebuilds the full summary @prove', () => {
+test('under traffic, the worker sends only the changes to a run summary, and the main thread rebuilds all of it @prove', () => {
   const sender = new SliceSender();
   const receiver = new SliceReceiver();
   let sent = 0;
@@ -176,7 +176,7 @@ test('under traffic, the worker sends only the changes to a run summary, and the
   show(simulation, ms(9000));
 });
 
-test('every kind of reply survives packing and unpacking unchanged', () => {
+test('operation records with every kind of reply are unchanged after being packed for the main thread and unpacked', () => {
   const answeredBy = [1, 2];
   const replies: readonly Reply[] = [
     { outcome: 'ok', answeredBy },
@@ -196,7 +196,7 @@ test('every kind of reply survives packing and unpacking unchanged', () => {
   expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 
-test('the operation packer creates at most 20,000 templates, and loses no record once that limit is reached', () => {
+test('the packer of operation records creates at most 20,000 shared templates, and loses no record beyond that limit', () => {
   const items = Array.from({ length: 21_000 }, (_, at): [number, OperationRecord] => [
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },

@@ -25,7 +25,7 @@ function delayedFeatures() {
 
 const SAVED_STATE = JSON.stringify({ openingSeen: true, fragment: '', playhead: 5 });
 
-test('a saved run is not overwritten while lazy features are still loading', () => {
+test('a saved run is not overwritten while the app’s lazy-loaded code is still loading', () => {
   const saved = new Map([
     ['cap-local', SAVED_STATE],
     ['cap-local-run', 'the run as text'],

@@ -35,7 +35,7 @@ test('under AP, each side of a partition is marked stale because it lacks the ot
   expect(behind('ap', 20)).toEqual([[], { asha: 16, ravi: null }]);
 });
 
-test('under CP, only the minority side is stale', () => {
+test('under CP, only the minority side of a partition is marked stale', () => {
   expect(behind('cp', 7)).toEqual([['nariman-point', 'worli'], { asha: 3, ravi: null }]);
 });
 

@@ -27,7 +27,7 @@ function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
 }
 
 describe('two browser tabs with the app open', () => {
-  test('each tab restores its own run after a reload, even a run that is too large for a link @prove', () => {
+  test('each tab restores its own run after a reload, even a run that is too large for a share link @prove', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     first.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'first' }));
@@ -74,7 +74,7 @@ describe('two browser tabs with the app open', () => {
     expect(next.state()).toMatchObject({ run, playhead });
   });
 
-  test('running one tab’s editor draft does not discard the other tab’s draft', () => {
+  test('running one tab’s draft in the scenario editor does not discard the other tab’s draft', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     const [one, other] = [editorOf(first.app), editorOf(second.app)];

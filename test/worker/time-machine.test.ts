@@ -29,7 +29,7 @@ function partitionedRun(): AppHarness {
   return harness;
 }
 
-test('stepping jumps to the next violation or fault and reports the events at that time @prove', () => {
+test('stepping back along the timeline jumps to the previous violation or fault and reports the events at that time @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { slice, run } = harness.state();
@@ -82,12 +82,12 @@ test('the timeline marks every violation up to the playback position, and no oth
   expect(timelineResults?.marks?.counts.contradiction).toEqual([slice.violations.length]);
 });
 
-test('an intervention in the past creates a branch, and the original can be named and reopened @prove', () => {
+test('an intervention in the past creates a timeline branch, and the original branch can be named and reopened @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // The setup's switch to AP saved the CP run in `branches`. That run has no interventions, so `branchesOf` lists only
-  // the current run.
+  // Both counts are 1, but of different runs. `branches` holds the CP run saved during setup. `branchesOf` lists the
+  // current run, and hides the CP run because it has no interventions.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -118,7 +118,7 @@ test('an intervention in the past creates a branch, and the original can be name
   expect(opened.slice.prefixHash).toBe(simulated(opened.run, opened.playhead).prefixHash());
 });
 
-test('a branch keeps its name and number when another branch forks from it @prove', () => {
+test('a timeline branch keeps its name and number when another branch forks from it @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const summarize = () =>
@@ -153,7 +153,7 @@ test('a branch keeps its name and number when another branch forks from it @prov
   expect(summarize().map(([number]) => number)).toEqual([3, 2, 1]);
 });
 
-test('undo after a restart does not restore the previous run’s interventions', () => {
+test('undoing the first intervention made after “Start again” does not restore the previous run’s interventions', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -204,7 +204,7 @@ test('undo creates a new timeline branch, and redo discards that branch unless t
   expect(withAll()).toBe(before);
 });
 
-test('comparing two branches shows each payment’s outcome in each branch, as of the current playback position @prove', () => {
+test('comparing two timeline branches lists the payments whose outcomes differ, as of the playback position @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   actions.setMode('cp');
@@ -265,7 +265,7 @@ test('moving an intervention to an earlier time creates a new branch of the run 
   expect(harness.state().run).toEqual(run);
 });
 
-test('a later intervention from the original branch can be reapplied on the current one', () => {
+test('after a timeline fork, an intervention that the original branch made after the fork can be reapplied on the new branch', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { run, frontier } = harness.state();
@@ -331,7 +331,7 @@ test('intervening in a shared run before its last intervention keeps the origina
   expect(harness.state().run).toEqual(sent);
 });
 
-test('naming a branch while an intervention is pending loses no branch @prove', () => {
+test('naming a timeline branch while an intervention is pending loses no branch @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   actions.look(3_000_000);
@@ -378,7 +378,7 @@ test('a request to step back to the previous fault waits until a pending interve
   expect(playhead).toBe(run.interventions[1]!.at);
 });
 
-test('choosing the default mode explicitly does not count as a difference between branches', () => {
+test('choosing the default mode explicitly does not count as a difference between timeline branches', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -403,34 +403,37 @@ test('choosing the default mode explicitly does not count as a difference betwee
 
 test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   [
-    'a look elsewhere',
+    'a seek to another time',
     ({ app }) => app.actions.look(1_000_000),
     ({ playhead }) => expect(playhead).toBe(1_000_000),
   ],
   [
-    'a hand',
+    'an intervention',
     ({ app }) => app.actions.intervene({ kind: 'crash', host: 'bkc' }),
     (state) => {
       expect(kindsOf(state)).toEqual(['crash']);
       expect(state.playhead).toBe(state.run.interventions[0]?.at);
     },
   ],
-  ['playing on', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
-])('a search for the next event is cancelled by %s @prove', (_, interrupt, expectInterrupted) => {
-  // Slow the worker down, so that its search for the next event takes many frames and can be interrupted.
-  const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });
-  const { actions } = harness.app;
-  actions.skipOpening();
-  harness.frame();
-  actions.openStage('mumbai-island-cut');
-  actions.play(false);
-  harness.until(({ scenario, replaying }) => scenario.timeline.length > 0 && replaying === null);
-  harness.frames(1500);
-  actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
-  harness.frames(3);
-  expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
-  interrupt(harness);
-  harness.frames(1500);
-  expectInterrupted(harness.state());
-  expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
-});
+  ['playback', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
+])(
+  'a search along the timeline for the next fault is cancelled by %s @prove',
+  (_, interrupt, expectInterrupted) => {
+    // Slow the worker down, so that its search for the next event takes many frames and can be interrupted.
+    const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });
+    const { actions } = harness.app;
+    actions.skipOpening();
+    harness.frame();
+    actions.openStage('mumbai-island-cut');
+    actions.play(false);
+    harness.until(({ scenario, replaying }) => scenario.timeline.length > 0 && replaying === null);
+    harness.frames(1500);
+    actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
+    harness.frames(3);
+    expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
+    interrupt(harness);
+    harness.frames(1500);
+    expectInterrupted(harness.state());
+    expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
+  },
+);

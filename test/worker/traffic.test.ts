@@ -28,8 +28,8 @@ function watch({ frame }: AppHarness, screenMs: number, frameMs = 50): void {
   for (let shown = 0; shown < screenMs; shown += frameMs) frame(frameMs);
 }
 
-describe('background traffic in a newly opened playground', () => {
-  it.each(['mumbai', 'india'])('the playground %s starts with light traffic', (scenarioName) => {
+describe('the default background traffic of a newly opened scenario', () => {
+  it.each(['mumbai', 'india'])('the scenario %s starts with light traffic', (scenarioName) => {
     const { state } = playground(scenarioName);
     expect(state().run).toMatchObject({ scenario: scenarioName, settings: LIGHT });
     expect(state().scenario.crowd?.size).toBe(12);
@@ -75,7 +75,7 @@ describe('a run created without background client traffic', () => {
   const links = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
   it.each(links)(
-    'when opened from the old link %s, the run keeps its own settings and gets no background traffic',
+    'when opened from the old share link %s, the run keeps its own settings and gets no background traffic',
     (name) => {
       const fragment = readFileSync(new URL(name, folder), 'utf8').trim().replace(/^.*#/, '');
       const opened = openFragment(fragment);

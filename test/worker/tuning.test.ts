@@ -5,7 +5,7 @@ import { openAppHarness, freshPlay } from './app-harness.ts';
 const WRITE = 'services.main.write';
 
 describe('a change of quorum settings', () => {
-  it('a payment is not lost if the settings change while it is still on its way to the worker', () => {
+  it('does not lose a payment that is still on its way to the simulation worker', () => {
     const { app, until, state } = freshPlay();
     app.actions.pay('asha', 400);
     app.actions.tune([{ path: WRITE, value: 4 }], 'tunable');

@@ -65,7 +65,7 @@ describe('when the page displays the second of two services', () => {
     expect(write.of).toBe(3);
   });
 
-  test('quorum sizes do not count that service’s coordinator-only hosts', () => {
+  test('quorum sizes exclude the second service’s hosts that only coordinate requests', () => {
     const outside = withSavings({ dynamo: { coordinator: 'outside' } });
     expect(levelsOf({ ...outside, shown }, 'tunable').write.of).toBe(main.hosts.length - 1);
   });

@@ -1,4 +1,4 @@
-/** Benchmark P19: the current engine's speedup over the released one, on runs measuring only availability and latency. */
+/** Benchmark P19: speedup over the released engine, for runs that measure only availability and latency. */
 import type { Run } from '../../engine/index.ts';
 import { COMMON_READINGS, simulationFor, valuesOf } from '../../engine/internal.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';

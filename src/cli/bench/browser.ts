@@ -1,4 +1,4 @@
-/** Benchmark P2: engine speed in a Chromium worker relative to Node, in interleaved rounds. */
+/** Benchmark P2: compares the engine's speed in a Chromium worker and in Node, alternating between them. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';

@@ -1,6 +1,6 @@
 /**
- * Benchmark P20: compares the speed of `decide` with making the same runs through `simulate --runs` on the released
- * engine.
+ * Benchmark P20: the speed of `decide`, against a baseline that does the same runs with `simulate --runs` on the
+ * released engine.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { NO_BASELINE, checkOut } from './baseline.ts';
 import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/** The levels to benchmark. SERIAL is left out because the released engine, used as the baseline, has no Paxos. */
+/** The consistency levels to benchmark. SERIAL is left out because the baseline release has no Paxos. */
 const SHARED_LEVELS = DEFAULT_DECISION.levels.filter((level) => level !== 'SERIAL');
 /** Script that makes a process print the total CPU time of all its threads on exit. */
 const PRINT_CPU =
@@ -53,7 +53,7 @@ export function decisionSpeed(root: string, runs = DECISION_RUNS): BenchRow {
       }),
     );
     const decide = ['decide', saved('decision.json', decisionText(DEFAULT_DECISION)), ...options];
-    // The CLI builds itself on first launch, so launch both versions once before timing them.
+    // The CLI builds itself on first launch, so run the current and baseline CLIs once before timing them.
     for (const tree of [root, folder]) timed(tree, [['simulate', '--help']]);
     const baseline = timed(folder, cells);
     const today = timed(root, [[...decide, '--levels', SHARED_LEVELS.join()]]);

@@ -1,4 +1,4 @@
-/** Times the whole engine after JIT warm-up. These are the benchmarks numbered P1, P3, P5, P10, P12 and P14. */
+/** Benchmarks of the whole engine after JIT warm-up: P1, P3, P5, P10, P12 and P14 in this folder's README. */
 import { MODES, DEFAULT_PROFILE, createSimulation, trySeed } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
@@ -128,7 +128,7 @@ export const besideEtcd = guard('P14', (engines) => {
 const MANY = 31;
 const FEW = 5;
 
-/** Benchmarks the simulator's time per message with 31 replicas, divided by its time per message with 5 replicas. */
+/** Measures scalability: the simulator's time per message with 31 replicas, divided by that with 5. */
 export function crowdedCost(): BenchRow {
   const runs = [MANY, FEW].map((replicas) => freshRun(saturated(replicas, 'hub'), 'cp'));
   const messages = runs.map((run) => runToEnd(run).messages.delivered);

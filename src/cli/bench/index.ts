@@ -1,4 +1,4 @@
-/** The `bench` command. Most benchmarks are ratios measured in interleaved rounds. */
+/** The `bench` command. Most benchmarks report a ratio of timings, taken in alternating rounds to even out noise. */
 import { CLI_WORDS } from '../../i18n/cli/index.ts';
 import { parsed } from '../options.ts';
 import { UsageError, showProgress } from '../usage.ts';

@@ -21,7 +21,7 @@ import type { BenchRow } from './rows.ts';
 import { CAN_SLOW, withCpuThrottle } from './cpu-throttle.ts';
 
 const SLOWER = 4;
-/** Delay before the click, to avoid measuring the repaint caused by Playwright's `hover` and a new DevTools session. */
+/** Wait before the click, so that repaints from the hover and the new DevTools session are not measured. */
 const HOVER_MS = 500;
 const TOGGLE_MAX_MS = 100;
 const PREFETCHED_MAX_MS = 300;

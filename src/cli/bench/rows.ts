@@ -17,7 +17,7 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/** Benchmark targets. P1, P3, P5 and P14 are regression checks against the released engine's worst result. */
+/** Benchmark targets. Those of P1, P3, P5 and P14 are the released engine's worst results, to catch regressions. */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),
@@ -139,7 +139,7 @@ const WARM_UPS = 40;
 /** A round counts as a speedup only if it takes less than this fraction of the best time; smaller gains are noise. */
 const SPEEDUP_THRESHOLD = 0.95;
 
-/** Runs the functions until none gets faster, so that the JIT has settled. Returns the number of rounds. */
+/** Repeats the functions until they stop getting faster, to warm up the JIT. Returns the number of rounds. */
 export function warmUp(contestants: readonly (() => void)[]): number {
   const best = contestants.map(() => Infinity);
   let rounds = 0;

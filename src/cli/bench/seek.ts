@@ -12,7 +12,7 @@ import { RunHost, STRIDE } from '../../worker/run/run-host.ts';
 import { interleaved, measuredRow, timed } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/** The longest run that the app can play. With nine replicas and the `HEARTBEAT` interval, it has a million events. */
+/** The longest playable run. `HEARTBEAT` is chosen so that nine replicas produce a million events in this time. */
 const END: Micros = LIMITS.played;
 const HEARTBEAT: Micros = 18_900;
 const EVENTS = 1_000_000;

@@ -11,7 +11,7 @@ export interface HistoryWorkload {
   readonly events: number;
   readonly seed?: number;
   readonly clients?: number;
-  /** `keys` keys are active at a time; each is retired after `writes` writes. */
+  /** The number of keys in use at once. A key is retired once its write count reaches `writes`. */
   readonly keys?: number;
   readonly writes?: number;
   /** Operations per thousand that get no reply. About half of those take no effect. */

@@ -9,7 +9,7 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /** Returns evidence that `version` took effect: a chain of updates from it to a version that a client then read. */
+  /** Returns evidence that `version` took effect: a chain of updates leading to a version that a client read. */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
@@ -24,8 +24,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /**
-   * Returns the update edges that connect `version`, `block.fVersion` and `block.sVersion` within the block's chain of
-   * versions.
+   * Returns evidence that `version`, `block.fVersion` and `block.sVersion` lie on one chain of versions: the update
+   * edges between them.
    */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);

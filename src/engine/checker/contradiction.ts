@@ -8,9 +8,9 @@ import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 export interface OrderCycle {
-  /** A single ordering edge, which shows that operation B must precede operation A. */
+  /** Why one operation (A) must come after another (B): a single edge from B to A. */
   readonly after: readonly Because[];
-  /** Why operation A must also come before operation B: the path of edges from A to B. */
+  /** Why A must also come before B, which contradicts `after`: a path of edges from A to B. */
   readonly before: readonly Because[];
 }
 
@@ -84,7 +84,7 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
 
 /**
  * Converts a simulated operation to the imported-history format. An update becomes a plain write if the version that it
- * read is not in `ids`.
+ * read is not among the versions under examination (`ids`).
  */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,
@@ -110,8 +110,8 @@ function asRecorded(
 }
 
 /**
- * Finds a cycle in the ordering constraints `edges`, or returns null. It prefers a cycle through the operation
- * `wanted`. Any other cycle is rotated to begin at a stale read, if it has one.
+ * Finds a cycle in the ordering constraints `edges`, or returns null. Prefers a cycle through the operation `wanted`,
+ * and then one that starts at a stale read.
  */
 export function contradictionOf(edges: readonly Because[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);

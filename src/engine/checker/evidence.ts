@@ -33,8 +33,8 @@ function violation(
 }
 
 /**
- * Violation: a read returned a value whose write had failed or not yet begun. The `shown` edges prove that the value
- * was read.
+ * Builds the violation for a read of a value whose write had failed or not yet begun. `shown` proves that the value was
+ * read.
  */
 export function thinAir(
   event: HistoryEvent,
@@ -44,7 +44,7 @@ export function thinAir(
   return violation(event, 'thin-air', [version], shown);
 }
 
-/** Builds the violation for two updates based on the same version. `shown` proves that both took effect. */
+/** Builds the violation for two updates of the same version. `shown` is the evidence that both took effect. */
 export function fork(
   event: HistoryEvent,
   from: VersionId,
@@ -90,8 +90,8 @@ export function staleInChain(
 }
 
 /**
- * Builds the violation for a cycle between two update chains, `u` and `v`. `version`, in `u`, was returned by the
- * operation invoked at `call`. `links` are the edges within each chain.
+ * Reports a violation in which two chains of updates, `u` and `v`, must each precede the other. An operation invoked at
+ * `call` returned `version`, part of `u`. `links` are the edges within each chain.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -117,8 +117,8 @@ export function blockConflict(
 }
 
 /**
- * Returns the reads-from edges for both ends of a chain of versions: the first operation to complete (`fOp`) and the
- * last to be invoked (`sOp`).
+ * Returns two reads-from edges for a chain of versions (`block`): one to the operation that completed first, and one to
+ * the operation that was invoked last.
  */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
@@ -153,8 +153,8 @@ export function readOfRetired(
 }
 
 /**
- * Builds the generic violation for two versions that cannot be ordered consistently. `shown` is the evidence that the
- * write of `other` took effect.
+ * Builds a generic violation for two versions that cannot be ordered, used when no more specific kind applies. `shown`
+ * is evidence that `other` was really written.
  */
 export function disorder(
   event: HistoryEvent,

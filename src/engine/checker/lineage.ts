@@ -10,8 +10,8 @@ import type { VersionId } from '../model.ts';
 export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
 /**
- * A node in the tree of which version derives from which. Immutable, because cloned checkers share nodes. A root's
- * `parent` and `jump` are the root itself.
+ * A node in the version ancestry tree. It is immutable, because cloned checkers share nodes. A root's `parent` and
+ * `jump` point to the root itself.
  */
 class Node {
   readonly version: VersionId;
@@ -20,8 +20,8 @@ class Node {
   readonly jump: Node;
   readonly root: Node;
   /**
-   * The top node of this node's path. The tree is split into paths so that `isAncestorOf` can skip a whole path at
-   * once. A node's first child continues the path; later children start new paths.
+   * The first node of the path that contains this node. The tree is split into paths so that `isAncestorOf` can skip a
+   * path at a time. Only a node's first child continues its path.
    */
   readonly line: Node;
   private isCarriedOn = false;
@@ -71,7 +71,7 @@ export class Lineage {
       else this.addChild(version, parent);
       return;
     }
-    // Do not add the link if it would make `version` its own ancestor. Only a faulty history can contain such a cycle.
+    // Ignore a parent that would make `version` its own ancestor. Only a faulty history has such a cycle.
     const kinship = this.kinship(version, parent);
     if (kinship === 'ancestor' || kinship === 'same') return;
     this.detached.delete(version);

@@ -277,7 +277,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. Pass `hold` if they are already known to hold and only the read counts are needed. */
+  /** Checks the session guarantees. Pass true for `hold` if they are known to hold; then reads are only counted. */
   sessions(
     models: WeakModels,
     hold: boolean,

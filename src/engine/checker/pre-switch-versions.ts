@@ -1,12 +1,12 @@
 /**
- * For a checker that starts at a switch of consistency mode: recognises versions written before the switch. The checker
- * never saw those writes, but a partitioned replica may still return them.
+ * Recognises versions written before a mode switch. A checker started at the switch never saw those writes, but a
+ * partitioned replica may still return them.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 
 export class PreSwitchVersions {
-  /** Each client's first version id after the mode switch. Its versions with lower ids predate the switch. */
+  /** For each client, the id of its first version after the mode switch. Lower ids predate the switch. */
   private readonly first = new Map<ClientId, VersionId>();
   private readonly seen = new Set<VersionId>();
 

@@ -125,8 +125,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Fast path for an update that builds on the last version of a chain (`front`) and that nobody has read yet. Most
-   * checks cannot fail in this case, so they are skipped.
+   * Fast path for an update that extends a chain of versions at its end (`front`), and whose own version is still
+   * unread. It skips the checks that cannot fail in this case.
    */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
@@ -148,7 +148,7 @@ export class RegisterChecker {
     return null;
   }
 
-  /** Records that `version` was current at some point between event `call` and now. */
+  /** Records that `version` was current at some point between the operation's invocation (`call`) and now. */
   private observe(event: HistoryEvent, version: VersionId, call: number): Violation | null {
     const cluster = this.find(event, version, call);
     if (cluster === null) return null;
@@ -179,7 +179,10 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /** Records that an update read `seen` and wrote `behind`, so the two must be adjacent in the version order. */
+  /**
+   * Records that an update read the version `seen` and replaced it with `behind`. No other version may come between
+   * them.
+   */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -229,8 +232,8 @@ export class RegisterChecker {
   }
 
   /**
-   * When a version is first observed, starts a new block for it. A block is a chain of versions known to be
-   * consecutive. If a CAS wrote the version, links it directly after the version that the CAS expected.
+   * Starts a `Block` (a chain of consecutive versions) for a version that is observed for the first time. If a CAS
+   * wrote that version, chains it after the version that the CAS expected.
    */
   private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
     if (cluster.block !== 0) return null;
@@ -258,8 +261,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the `version` that an operation saw. Returns a violation if that version cannot have been current, or null
-   * if both the version and the operation predate this checker's last reset.
+   * Looks up the `version` that an operation saw, and returns a violation if it cannot have been current. Returns null
+   * (no verdict) if version and operation both predate the checker's last reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
@@ -376,7 +379,7 @@ export class RegisterChecker {
     this.blocks.delete(block.id);
   }
 
-  /** Discards the versions in `block` that are known to have been overwritten before event index `horizon`. */
+  /** Discards the versions in a chain (`block`) that are known to have been overwritten before event index `horizon`. */
   private dropFront(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.f >= horizon) {

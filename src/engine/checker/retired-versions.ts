@@ -9,8 +9,8 @@ import type { Cluster } from './zones.ts';
 export interface RetiredVersion {
   readonly version: VersionId;
   /**
-   * The checker's epoch when this version was retired (found to be overwritten). Each violation starts a new epoch, and
-   * `proof` is valid only within its own epoch.
+   * The checker's epoch when it found this version overwritten. `proof` is valid only during that epoch, which ends at
+   * the next violation.
    */
   readonly epoch: number;
   readonly failed: boolean;
@@ -30,7 +30,8 @@ export interface RetirementProof {
 }
 
 /**
- * Used for a discarded version that was not overwritten: its write failed, or the checker restarted after a violation.
+ * An empty proof, for a version that the checker dropped although it was not overwritten: either its write failed, or
+ * the checker restarted after a violation.
  */
 export const NO_PROOF: RetirementProof = {
   newer: 0,
@@ -61,7 +62,10 @@ export class RetiredVersions {
   /** For each client, the highest version id dropped from `rows` to save memory. Immutable, so clones can share it. */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
-  /** Records a version that the checker no longer tracks in full. With `again`, it replaces any earlier entry for it. */
+  /**
+   * Records a version that the checker no longer tracks in full. Set `again` if it was retired before, to replace its
+   * entry.
+   */
   retire(retired: RetiredVersion, again: boolean): void {
     const place = again
       ? this.currentRow.findIndex(({ version }) => version === retired.version)

@@ -11,15 +11,15 @@ import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
  */
 export interface Floor {
   readonly version: VersionId;
-  /** The other session's write that this session read to inherit the bound. Null if the bound was not inherited. */
+  /** The other session's write through which this session came to depend on `version`. Null if there is none. */
   readonly via: VersionId | null;
-  /** The next lower bound for the same key. A session has several bounds if their versions are concurrent. */
+  /** The next entry in this key's linked list of lower bounds. There are several if versions are concurrent. */
   readonly beside: Floor | undefined;
 }
 
 /**
- * The age of one version relative to another. "Older" has two forms, named after the evidence: `values` (the replies
- * that clients saw) and `versions` (the servers' version order).
+ * How one version's age compares with another's. There are two results for "older": `values` if the replies to clients
+ * prove it, and `versions` if the servers' version order does.
  */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
@@ -48,7 +48,7 @@ export class GuaranteeState {
     return this.floors[key];
   }
 
-  /** Adds a lower bound unless an existing one implies it. Returns true if it was added. */
+  /** Makes `version` a lower bound for the session's reads of `key`. Returns false if an existing bound implies it. */
   raise(key: number, version: VersionId, via: VersionId | null, ageOf: CompareVersions): boolean {
     const latest = this.floors[key];
     let staying: Floor[] | undefined;

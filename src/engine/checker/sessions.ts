@@ -26,7 +26,10 @@ import type { SessionStatus, SessionViolation } from './verdict.ts';
 /** The servers' version order: negative if `a` is older than `b`; 0 or undefined if unknown. */
 export type VersionOrder = (a: VersionId, b: VersionId) => number | undefined;
 
-/** Checking "monotonic writes" and "writes follow reads" is costly, so only the first `READERS` clients are checked. */
+/**
+ * Only this many clients have their reads checked for "monotonic writes" and "writes follow reads", because those
+ * checks are costly.
+ */
 const READERS = 32;
 
 export class SessionChecker {
@@ -38,10 +41,7 @@ export class SessionChecker {
   private own: boolean[] = [];
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /**
-   * For each write, the number of operations that its session had recorded before the write began. The write depends on
-   * those.
-   */
+  /** For each write, how many of its session's operations came before it. These are the write's causal dependencies. */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 
@@ -90,7 +90,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** Pass the cloned simulation's `order` function, because the default one still reads the original simulation. */
+  /** When cloning a simulation, pass the clone's `order` function. The default reads the original simulation. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();
@@ -153,8 +153,8 @@ export class SessionChecker {
   }
 
   /**
-   * Checks that a read's version is at least as new as one session guarantee requires. Reports at most one violation
-   * per call.
+   * Checks one session guarantee for a read: the version returned must not be older than the guarantee allows. Returns
+   * at most one violation.
    */
   private judge(
     guaranteeState: GuaranteeState,

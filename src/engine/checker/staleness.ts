@@ -1,7 +1,6 @@
 /**
- * Staleness of successful reads, computed from values alone so that modes are comparable. k counts the key's
- * writes that began after the returned write finished and were acknowledged before the read began; t is the time
- * from the first of those acknowledgements to the read.
+ * Measures how stale successful reads are, from values alone so that modes are comparable. A write is missed if it
+ * began after the returned value was written and ended before the read began.
  */
 import { ByKey } from '../history/by-key.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -56,8 +55,8 @@ function staleness(
 ): Staleness {
   let k = 0;
   let earliest = Infinity;
-  // Count the completed writes that are newer than the value read, newest first. `finish` is when that value's own
-  // write finished.
+  // Count the writes that the read missed: those that began after the returned write finished (`finish`), and finished
+  // before the read began.
   for (let i = (writes?.length ?? 0) - 1; i >= 0; i--) {
     const write = writes!.at(i)!;
     if (write.finishedIndex <= finish) break;

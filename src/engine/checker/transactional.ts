@@ -17,24 +17,26 @@ import type { RecordedTransaction } from './steps.ts';
 
 export interface IsolationJudgement extends Judgement {
   /**
-   * Set if the verdict is unknown because a read could have come from several writes. Unset if the search ran out of
-   * budget.
+   * Set if the verdict is unknown because a read could have come from several writes. Absent if it is unknown because
+   * the search ran out of budget.
    */
   readonly why?: 'undecided';
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /** Set if the level in `holds` is only presumed: no anomaly rules it out, but no order that proves it was found. */
+  /**
+   * Set if the isolation level in `holds` was neither refuted by an anomaly nor confirmed by a valid transaction order.
+   */
   readonly isUnproven?: true;
 }
 
 /**
- * The first violating event is located only in histories of at most `MOST_TO_DATE` operations. The search for it may
- * take up to `STEPS_TO_DATE` steps.
+ * Limits on the search for the first violating event: the most operations that the history may have, and the most steps
+ * that the search may take.
  */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
-/** Step budget per transaction when searching for a serial order. `LEAST_STEPS` is added to the total. */
+/** The search for a serial order may take this many steps per transaction, plus `LEAST_STEPS`. */
 const STEPS_A_TRANSACTION = 20;
 const LEAST_STEPS = 100_000;
 
@@ -62,8 +64,8 @@ export function judgeIsolation(
     return { ...judged, verdict: 'unknown', why: 'undecided', anomalies: [] };
   }
   const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);
-  // `isWhole` is true if the order of every key's versions is fully known. All dependencies are then known too, so an
-  // acyclic dependency graph proves that a valid order exists and no further search is needed.
+  // If every key's version order is known (`isWhole`), then so is every dependency. An acyclic graph then proves that a
+  // valid order exists, and no search is needed.
   const isWhole = records instanceof Lists || records.isWhole;
   const strongestLevel = (most: Isolation | null) =>
     isWhole ? { holds: most } : strongestSatisfied(transactions, init, most);
@@ -128,7 +130,8 @@ function firstBadOf(
     return hasAnomaly(known, recordsOf(history, known));
   });
   if (isWhole) return firstBad;
-  // An incomplete dependency graph can miss a violation, so run the full search on the events before `firstBad`.
+  // The dependency graph is incomplete and may have missed an earlier violation, so run the full search on the events
+  // before `firstBad`.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: STEPS_TO_DATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;

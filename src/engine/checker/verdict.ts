@@ -57,7 +57,10 @@ export interface SessionViolation {
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;
-  /** The evidence that `expected` is newer than `returned`: values seen by clients, or the servers' version order. */
+  /**
+   * How we know that `expected` is newer than `returned`: from the values that clients saw, or from the servers'
+   * version order.
+   */
   readonly basis: 'values' | 'versions';
 }
 

@@ -13,8 +13,8 @@ export const BEFORE = -1;
 export const NOT_YET = 2 ** 30 - 1;
 
 /**
- * One version of a register, with the write that created it and the reads that returned it. Clusters refer to each
- * other by id, so the checker can be cloned by copying just two maps.
+ * One version of a register, with the write that created it and the reads that returned it. It refers to other versions
+ * by id, not by pointer, so that the checker is easy to clone.
  */
 export interface Cluster {
   readonly version: VersionId;
@@ -27,8 +27,8 @@ export interface Cluster {
   /** For a version written by a compare-and-set: the version that the compare-and-set expected to replace. */
   readonly expects: VersionId | null;
   /**
-   * The id of the `Block` that contains this version. A block is a chain of versions, each an update of the one before.
-   * 0 if no operation has observed this version, so its write may never have taken effect.
+   * The id of the `Block` (chain of successive updates) that contains this version. 0 if no operation has observed the
+   * version, so its write may never have taken effect.
    */
   block: number;
   f: number;
@@ -42,7 +42,10 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /** The operation on this chain of versions that completed first. It read or wrote `fVersion`. */
+  /**
+   * The first operation to complete on this chain of versions. It read or wrote `fVersion`, and completed at event
+   * index `f`.
+   */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;
@@ -93,7 +96,7 @@ export function contradict(u: Block, v: Block): boolean {
   return u.f < v.s && v.f < u.s;
 }
 
-/** Adds an operation invoked at `call` to `zone`. Returns true if it is now the zone's latest invocation. */
+/** Extends `zone` to cover an operation invoked at event index `call`. Returns true if the zone changed. */
 export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
   if (call <= zone.s) return false;
   zone.s = call;

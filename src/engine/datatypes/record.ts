@@ -37,11 +37,14 @@ export interface ActField {
 
 export interface ChangeContext {
   /**
-   * Identifies who makes the change: a replica or, under Raft, a term. Each author has seen all of its own earlier
-   * changes.
+   * The change's author: a replica id or, under Raft, an id derived from the term. An author has always seen its own
+   * earlier changes.
    */
   readonly replica: ReplicaId;
-  /** The number of replicas. Absent under a replicated log such as Raft, which decides a change once for all of them. */
+  /**
+   * The number of replicas. Absent under a replicated log such as Raft's, which decides each change once for all
+   * replicas.
+   */
   readonly copies?: number;
   readonly id?: OperationId;
   /** `client` is the client that made the request. `shown` is the content that it last saw for this key, if known. */
@@ -123,7 +126,7 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** The limit that blocked a change. Such a request ends as `failed`; `declined` is for insufficient funds. */
+/** The limit that blocked a change. Such a request is `failed`; `declined` is for insufficient funds. */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -144,7 +147,7 @@ export interface Kind {
   readonly acts?: readonly ActionSpec[];
   /** If set, clients may send only these requests, and no plain writes. */
   readonly only?: readonly ('pay' | 'add')[];
-  /** Adapts this data type to a scenario's options. Returns the members to override. */
+  /** Adapts this data type to a scenario's options, by returning the `Kind` properties to override. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
   /** Set if the CRDT's `change` needs the other replicas' last known contents to decide whether to refuse a change. */
   readonly needsOthers?: true;
@@ -158,14 +161,14 @@ export interface Kind {
     readonly every: Micros;
     readonly first: (content: Content) => OperationId | undefined;
   };
-  /** For a data type that calls other services: the state machine of its multi-step payment. */
+  /** The state machine of a payment that spans several services, such as a saga. Absent for plain data types. */
   readonly flow?: FlowTable;
   /** The actions that another service's multi-step payment may call on this data type. */
   readonly serves?: readonly string[];
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
-  /** Says which limit made `change` refuse. If this is absent or returns null, the balance was too low. */
+  /** Says which limit caused a change to be refused. If absent or null, the reason was insufficient funds. */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
    * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the
@@ -194,11 +197,11 @@ export interface Kind {
    * deduplicate operations themselves, which requires a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /** A change that cancels operation `id` in advance, in case it arrives later. Null if it has already arrived. */
+  /** Returns a change that cancels operation `id` before it arrives. Null if the operation has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /** Returns the change to apply in place of `change` when a rate limit declines it. Null if it cannot be declined. */
+  /** The change to apply instead of `change` if it is over a rate limit. Null if `change` is exempt. */
   readonly decline?: (change: Change) => Change | null;
-  /** The other services that must be called to complete this change. Empty if operation `id` is already in progress. */
+  /** The other services to call in order to complete this change. Empty if its operation, `id`, has already started. */
   readonly needs?: (
     content: Content,
     key: Key,
@@ -218,7 +221,7 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** A sparse map from replica id to count, sorted by id. Under Raft the ids are terms, which can be large. */
+/** Pairs of replica id and count, sorted by id. Not indexed by id, because Raft derives ever larger ids from its term. */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>

@@ -1,4 +1,6 @@
-/** Estimates a cost in rupees as the real request rate × the simulated outcomes per request × the price per outcome. */
+/**
+ * Estimates costs in rupees: prices the simulated refusals, lost writes and timeouts, scaled to the real request rate.
+ */
 import { sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';

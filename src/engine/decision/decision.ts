@@ -24,8 +24,8 @@ export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
 /**
- * The assumed hours per year of each kind of failure. Partitions total 5 hours, or two to three 10-minute incidents a
- * month: `off` isolates one data centre, and `apart` separates two.
+ * Assumed hours per year of each kind of failure. `off` isolates one data centre, and `apart` separates two from each
+ * other. Their 5 hours equal two to three 10-minute partitions a month.
  */
 export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
 export const HOURS_A_YEAR = 8760;
@@ -51,7 +51,9 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /** Maximum total of replicas and data centres. Each becomes a site, and a scenario can have at most 64 sites. */
+  /**
+   * Maximum number of replicas plus data centres. Each is simulated as a site, and a scenario allows at most 64 sites.
+   */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,

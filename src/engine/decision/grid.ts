@@ -88,14 +88,14 @@ export interface SiteSummary extends Counts {
 export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
-  /** The least available data centre: its index, its availability, and that value's range over the runs. */
+  /** The data centre with the lowest availability: its index, its availability, and the min and max over runs. */
   readonly worstSite: number;
   readonly availability: number;
   readonly range: readonly [number, number];
   /** The highest p99 write latency of any data centre, in ms. */
   readonly writeP99: number;
   readonly messagesPerRequest: number;
-  /** Index of the worst run: the one with the most lost writes, or else the lowest availability. */
+  /** Index of the run with the most lost writes. Ties go to the run with the lowest availability at `worstSite`. */
   readonly worstRun: number;
 }
 

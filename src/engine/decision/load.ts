@@ -18,8 +18,8 @@ const TO = 7 * SECOND;
 /** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
 const LOOK_EVERY: Micros = 1999;
 /**
- * The utilization at which a machine counts as overloaded. Below it, missed deadlines may be an artefact of simulating
- * too few clients.
+ * The utilization at which a machine counts as overloaded. Below it, missed deadlines may just mean that too few
+ * clients were simulated.
  */
 const SATURATED = 0.8;
 
@@ -63,8 +63,8 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // Requests that a client abandoned before the deadline in order to send its next one. They show that too few clients
-  // were simulated, not that the system is overloaded.
+  // A client may abandon a request before the deadline in order to send its next one. That means too few clients were
+  // simulated, not that the system is overloaded.
   const cutShort = sent.filter(
     (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
   );

@@ -58,7 +58,7 @@ const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILUR
  */
 class Tally implements Observer {
   messages = 0;
-  /** Maps each replicated write to its parent version. The history omits the parents of unacknowledged writes. */
+  /** Maps each replicated write to the version that it read. The history lacks this for unacknowledged writes. */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {
@@ -79,8 +79,8 @@ class Tally implements Observer {
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
-   * For each key, how far back in time its final version's ancestry can be traced. Earlier writes might be ancestors,
-   * so they are not counted as lost.
+   * For each key, how far back in time the final version's ancestors can be traced. An earlier write may still be an
+   * ancestor, so it does not count as lost.
    */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {

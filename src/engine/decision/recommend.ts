@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * To count as more available, a consistency level must cut the downtime `hourly` by 20% plus one minute a year. Returns
- * that threshold. Smaller gains are ties, as the inputs are only assumptions.
+ * The downtime that a consistency level must beat to count as more available: 80% of `hourly`, minus one minute a year.
+ * Smaller gains count as ties, because the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -42,8 +42,8 @@ export interface Recommendation {
   /** True if several consistency levels were equally available, and the recommended one was chosen for its latency. */
   readonly byLatency: boolean;
   /**
-   * The consistency level that would win instead after the smallest change to one failure kind's assumed hours per
-   * year. Null if no such change alters the recommendation.
+   * The nearest break-even point, and the consistency level that wins beyond it. Found by varying the assumed yearly
+   * hours of one kind of failure at a time. Null if there is none.
    */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available of the rejected consistency levels. Null unless it is more available than the chosen one. */
@@ -94,8 +94,8 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // A near tie in availability goes to the faster consistency level, so the slower level must win by a margin
-      // (`toBeat`).
+      // If two consistency levels are almost equally available, the faster one wins. `toBeat` adds the margin by which
+      // the slower one must be better.
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

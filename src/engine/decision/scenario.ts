@@ -15,7 +15,7 @@ import type { DecisionInput, DecisionLevel } from './decision.ts';
 
 const PHONES = ['meera', 'kabir', 'divya'];
 export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
-/** Cap on simulated requests per second, averaged over the data centres that have clients. */
+/** Cap on simulated requests per second per data centre, averaged over those that have clients. */
 const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
@@ -32,8 +32,8 @@ const constant = (ms: number): LatencySpec => ({
 });
 
 /**
- * Converts the user's data centres to sites. Each site id is the name, sanitised and shortened, because a link's id
- * joins two site ids and has a length limit.
+ * Converts the user's data centres to sites. Site ids are sanitised and kept short, because a network link's id joins
+ * two of them and has a length limit.
  */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
@@ -60,8 +60,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // A replica-to-hub link gets a quarter of the site's shortest round trip, since a round trip between replicas crosses
-  // four such links. A local round trip of 0 counts as 0.1 ms.
+  // A site's replicas connect through a hub, so a round trip between two of them crosses four links. Give each link a
+  // quarter of the site's shortest round trip (0 within a site counts as 0.1 ms).
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -77,8 +77,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Give all links the same `latency`, so that routing always picks the direct link. The real delays are in
-    // `classes`.
+    // Stop routing from taking a faster detour: give every link the same `latency`, which routing compares. Messages
+    // get their real delay from the per-class overrides in `classes`.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -124,8 +124,8 @@ export const rateOf = (traffic: readonly Traffic[]): number =>
   sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
 
 /**
- * Scales the user's request rates down, keeping the proportions between sites. This does not change the results,
- * because replicas in these runs take no time to process a request.
+ * Scales down the request rates that the user entered, keeping the proportions between sites. The results are
+ * unaffected, because replicas in these runs process requests instantly.
  */
 export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
   const active = sites.filter(({ rate }) => rate > 0).length;

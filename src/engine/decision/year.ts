@@ -12,8 +12,8 @@ export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm'
 export type Hourly = Readonly<Record<FailureKind, number>>;
 
 /**
- * Averages a metric (`figure`) for each kind of failure. `row` holds one result per simulated failure, in the order of
- * `columns`. A kind that was not simulated gets the value of the run without failures.
+ * Averages the metric `figure` over the simulated failures of each kind. `row[i]` is the result for failure
+ * `columns[i]`. A kind that was not simulated gets the failure-free value.
  */
 export function hourlyOf(
   { columns }: GridPlan,
@@ -34,8 +34,8 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /**
- * The break-even point of two consistency levels: they cost the same if failures of this `kind` total `hours` a year.
- * The rival level wins with more hours if `more` is true, else with fewer.
+ * The break-even point of two consistency levels: they cost the same at `hours` a year of failure `kind`. `more` is
+ * true if more hours favour the alternative level, false if fewer do.
  */
 export interface Crossing {
   readonly kind: TroubleKind;
@@ -43,7 +43,7 @@ export interface Crossing {
   readonly more: boolean;
 }
 
-/** Returns the hours a year of failure `kind` at which the two options cost the same, or null if they never do. */
+/** How many hours of failure `kind` per year make the two options cost the same. Null if they never do. */
 export function breakEvenOf(
   own: Hourly,
   rival: Hourly,

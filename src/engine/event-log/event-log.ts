@@ -33,11 +33,11 @@ interface Entry {
   count: number;
   readonly telling: LogPolicy;
   /**
-   * The ids of the user's own operations in this log line, with 0 in place of any other operation. Empty if none is the
-   * user's.
+   * The ids of this log line's operations, with background operations replaced by 0. Empty if all are background
+   * operations.
    */
   readonly hands: readonly OperationId[];
-  /** The latest event merged into this entry. `events` is the length of the operation history when it occurred. */
+  /** The latest event merged into this entry. `events` is how long the operation history was at that moment. */
   happening: Happening;
   events: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -46,7 +46,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** Kept out of `manualIdsIn` for speed: a closure there would make V8 allocate on every call. */
+/** A separate function for speed: with this closure inside `manualIdsIn`, V8 would allocate on every call. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -62,7 +62,7 @@ export class EventLog implements Observer {
   /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
   private topics: number[] = [];
   private begun = 0;
-  /** Ownership token for copy-on-write entries. Replaced on every clone. */
+  /** Tags the entries that this log may edit in place. Cloning replaces the tag, so shared entries get copied first. */
   private pen = {};
   /** How many violations and lost writes have already been logged. */
   private violations = 0;

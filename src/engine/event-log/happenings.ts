@@ -1,6 +1,6 @@
 /**
- * The events that the log can hold: those reported by protocols, the kernel, the checkers and the metrics. They
- * carry kinds and parameters, not text. The union is closed, so a kind without a translation does not compile.
+ * The event log's event types, from protocols, the kernel, checkers and metrics. Events hold parameters, not text; a
+ * kind without a translation fails to compile.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { LossReason, Endpoint, Slot, InterceptAction } from '../kernel/ports.ts';
@@ -77,14 +77,14 @@ export interface LogEvent {
   readonly serial: number;
   readonly first: Micros;
   readonly last: Micros;
-  /** Number of occurrences from `first` to `last`. */
+  /** How many times the event occurred between the times `first` and `last`. */
   readonly count: number;
   /** The replica where the event happened; -1 for none, or for several (listed in `all`). */
   readonly slot: Slot;
   readonly happening: Happening;
-  /** If the line merges several events: the indices of all the links or replicas that they concern. */
+  /** If this log line merges several events, the indices of all the links or replicas involved. */
   readonly all: readonly number[];
-  /** The operations that the line mentions, in their state at the time. */
+  /** The operations that this log entry mentions, as they were when it was logged. */
   readonly operations: readonly OperationRecord[];
 }
 
@@ -92,8 +92,8 @@ type OwnRecord = OperationRecord | undefined;
 
 export interface LogPolicy<H = Happening> {
   /**
-   * Whether a repeat of this event at the same replica is merged into the earlier log line. Default: true. Events of
-   * user operations never merge with background events.
+   * Whether to merge a repeat of this event at the same replica into the earlier log line (default: true). Events
+   * caused by the user's operations are never merged with background events.
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
   /** The ids of the operations that this event's log line mentions. Id 0 stands for the initial value. */

@@ -1,6 +1,6 @@
 /**
- * Records when protocols reported an event and when leadership changed, so that the user can step through a run.
- * The events themselves are not kept; a long run has millions.
+ * Records the times of protocol events and leadership changes, so that the user can step through a run. Only the times
+ * are kept, because a long run has millions of events.
  */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';

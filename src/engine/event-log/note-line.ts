@@ -4,7 +4,7 @@ import type { Micros, OperationId } from '../model.ts';
 import { logPolicyOf } from './happenings.ts';
 import type { LogEvent, Happening } from './happenings.ts';
 
-/** The operations that a protocol event mentions; id 0 means none. */
+/** The ids of the operations that a protocol event mentions. May include 0, which means "no operation". */
 export const operationsIn = (note: { readonly kind: string }): readonly OperationId[] =>
   logPolicyOf(note as Happening).names?.(note as Happening) ?? [];
 

@@ -7,7 +7,7 @@ import type { PolicyNote } from '../protocol/policy/notes.ts';
 export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
   readonly time: Micros;
   readonly slot: Slot;
-  /** The measurements that made the replica change its policy rule. Null if a crash or a protocol switch changed it. */
+  /** The measurements that made the policy change its active rule. Null if a crash or a protocol switch did. */
   readonly seen: PolicyNote['seen'] | null;
 }
 

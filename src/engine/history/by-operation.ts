@@ -1,6 +1,6 @@
 /**
- * A copy-on-write map keyed by operation or version id. Each tile holds a few consecutive operations of a few clients.
- * Clients advance at a similar pace, so few tiles need CPU caching or copying.
+ * A copy-on-write map keyed by operation or version id, stored in fixed-size tiles. Ids in use at the same time fall in
+ * only a few tiles, which limits copying and CPU cache misses.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';

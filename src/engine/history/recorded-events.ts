@@ -21,7 +21,7 @@ export function recordedEventsOf(
     const value = isRead ? seen!.id : f === 'update' ? [seen!.id, record.id] : made;
     return [invoke, { process, type: 'ok', f, value, key }];
   }
-  // Export an unknown outcome as `info`. Anything else here had no effect (a CAS mismatch, say), so it is a `fail`.
+  // Use `info` for an unknown outcome, and `fail` for an operation that had no effect, such as a CAS mismatch.
   const type = outcome === 'unknown' ? 'info' : 'fail';
   return [invoke, { process, type, f, value: asked, key }];
 }

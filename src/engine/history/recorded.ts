@@ -59,7 +59,7 @@ export function tableOf(value: unknown): Table | null {
     : null;
 }
 
-/** The initial value of `key`. If `init` is an object, it has a value per key; otherwise it applies to all keys. */
+/** The initial value of `key`. `init` is either an object with a value per key, or one value for all keys. */
 export function firstUnder(init: unknown, key: string | null): unknown {
   const table = key === null ? null : tableOf(init);
   return table ? (table[key!] ?? null) : init;

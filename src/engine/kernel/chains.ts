@@ -16,7 +16,7 @@ export function madeBy(flight: Flight): string {
   return nameOfStep(from, cause, depth, index);
 }
 
-/** The id of the step that follows from this message. A step is one replica's handling of one input. */
+/** The id of the step (a replica's handling of one input) that this message triggers at its receiver. */
 export function followedBy(flight: Flight): string {
   const { from, to, cause, depth, index, classIndex, fate } = flight as Transit;
   const own = fate === 'died' ? index : mixHash(mixHash(index, from), classIndex);

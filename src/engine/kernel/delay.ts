@@ -50,7 +50,7 @@ function sampleMixture(
     if (left < weight) return sampleDelay(of, left / weight);
     left -= weight;
   }
-  // Rounding can leave the draw just past the last part.
+  // Only a rounding error can get here. Treat it as the highest possible draw from the last part.
   const last = parts.at(-1);
   if (!last) throw new Error('a mixture has no parts');
   return sampleDelay(last.of, 1 - 2 ** -32);

@@ -10,7 +10,7 @@ import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 
-/** Maximum number of inputs waiting for a paused host. A minute of heartbeats among five replicas is 2,400 messages. */
+/** Maximum inputs queued for a paused host: enough for a minute of heartbeats among five replicas (2,400). */
 export const BACKLOG_MAX = 4096;
 
 /** A timer that expired while its host was paused: its index and the deadline it had. */
@@ -71,7 +71,7 @@ export class DeliveryFilter {
     return free;
   }
 
-  /** Removes a waiting message because the user has dropped it or now holds it. */
+  /** Takes a message out of the waiting queues, because the user has chosen to drop or hold that message. */
   withdraw(transit: Transit): void {
     for (const list of [this.held, ...this.backlogs]) {
       const place = list.indexOf(transit);

@@ -1,6 +1,6 @@
 /**
- * A host's disk with group commit: one sync runs at a time and covers all earlier appends. As a simplification, this
- * includes records in a periodic commit log whose sync is not yet due.
+ * A host's disk with group commit: one sync runs at a time and covers all earlier appends. As a simplification, a sync
+ * even covers commit log records that could wait for the next periodic sync.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';

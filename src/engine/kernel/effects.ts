@@ -50,7 +50,7 @@ export class Effects implements Out<ProtocolTypes> {
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /** A bit mask of the replicas already sent a message for the current input. A replica's bit is its index modulo 16. */
+  /** Bit mask of the replicas that were sent a message while handling this input. Replica i uses bit i % 16. */
   private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
@@ -119,8 +119,8 @@ export class Effects implements Out<ProtocolTypes> {
   }
 
   /**
-   * Records a send to replica `slot`. Returns true if the current input may already have caused a send to that replica
-   * (a 16-bit filter, so false positives are possible).
+   * Notes that this step sends a message to replica `slot`, and returns true if it may already have sent one. False
+   * positives occur because the mask has only 16 bits.
    */
   private mark(slot: number): boolean {
     const before = this.written;

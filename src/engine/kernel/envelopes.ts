@@ -45,7 +45,10 @@ export function messageTo(
   );
 }
 
-/** Builds a request message from a client or service. It is held until the sender's journal is on disk up to `after`. */
+/**
+ * Builds a request message from a client or service. Sending waits until the sender's journal is synced up to position
+ * `after`.
+ */
 export function requestTo(
   to: Replica,
   from: Endpoint,

@@ -1,6 +1,6 @@
 /**
- * Priority queue of events (a 4-ary heap), ordered by time, then insertion order. Each sort key is one double, which
- * spans only 2.4 h, so later events wait in a separate list.
+ * Priority queue of events (a 4-ary heap), ordered by time, then insertion order. The sort key is one double, which
+ * covers only 2.4 h of simulated time, so later events wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 
@@ -19,7 +19,7 @@ export class EventQueue {
   private vacant = false;
   private base: Micros = 0;
   private sequence = 0;
-  /** Events at or after base + HORIZON, in insertion order. */
+  /** Events too far ahead for the heap (at or after `base + HORIZON`), in insertion order. */
   private far: { readonly time: Micros; readonly value: number }[] = [];
 
   get size(): number {

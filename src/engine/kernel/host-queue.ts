@@ -19,7 +19,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** Limit on queued inputs of all kinds, for queues whose own `bound` counts only client requests. */
+/** The cap on all queued inputs, for a queue whose own `bound` counts only client requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {
@@ -44,7 +44,10 @@ export class HostQueue {
     return this.waiting.length;
   }
 
-  /** Enqueues an input. Returns its finish time if service starts now, Infinity if it waits, null if full. */
+  /**
+   * Enqueues an input. Returns its finish time if processing starts now, Infinity if it must wait, or null if the queue
+   * is full.
+   */
   offer(now: Micros, transit: Transit, micros: Micros, isRequest: boolean): Micros | null {
     const { length } = this.waiting;
     const isFull = this.countsRequests
@@ -59,7 +62,7 @@ export class HostQueue {
     return this.waiting.length === 1 ? this.begin(now) : Infinity;
   }
 
-  /** Finishes the input due at `now`. Returns that input and the next input's finish time, or null if none is due. */
+  /** Dequeues the input that finishes at `now`, or returns null if none does. `nextAt` is when the next one finishes. */
   end(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
     const [first] = this.waiting;
     if (this.endsAt !== now || !first) return null;

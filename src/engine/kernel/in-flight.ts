@@ -10,7 +10,10 @@ export class InFlight {
   /** Messages in flight. A lost or delivered one stays until no queued event refers to it. */
   places: (Transit | undefined)[] = [];
   private free: number[] = [];
-  /** The most recently lost messages. Older ones are in `rows`, which are immutable and shared by clones. */
+  /**
+   * The most recently lost messages. When this list is full, it moves to `rows`, which clones can share because it is
+   * immutable.
+   */
   private deaths: Transit[] = [];
   private rows: readonly (readonly Transit[])[] = [];
 
@@ -33,13 +36,13 @@ export class InFlight {
     this.deaths = [];
   }
 
-  /** Messages in flight, waiting, or lost within the last `recent` microseconds, in send order. */
+  /** Lists, in send order, the messages that are in flight, are waiting, or were lost in the last `recent` µs. */
   list(now: Micros, recent: Micros, waiting: readonly Transit[]): readonly Flight[] {
     const flights: Transit[] = [...waiting];
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.rows, this.deaths]) {
-      // Each `row` lists lost messages in order of loss, so skip the row if its last loss is before `since`.
+      // Each batch is sorted by time of loss, so skip it if even its last message was lost before `since`.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
     }

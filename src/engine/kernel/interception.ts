@@ -54,7 +54,7 @@ export class Interception {
   /** Times of interventions whose target message does not exist. */
   private missed: readonly Micros[];
   private doubled: number;
-  /** Maps a duplicate's id to its original's, for messages that must take effect once however many copies arrive. */
+  /** Maps a duplicate message's id to the original's id, for messages that must take effect only once. */
   private readonly same: Map<number, number>;
   /** Ids of the duplicated messages that have already been delivered once, so that further copies have no effect. */
   private readonly letIn: Set<number>;
@@ -109,8 +109,8 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // The message is not in flight. Ignore the automatic release that ends a timed hold (`isOwn`), or it could cancel a
-    // later hold.
+    // Ignore the automatic release that ends a timed hold (`isOwn`) if the message is not in flight. It might otherwise
+    // cancel a later hold.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // A release cancels any hold that is still waiting for this message to be sent.
@@ -162,8 +162,8 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // If no event is queued for this message, nothing else will remove it from the in-flight list. This happens, for
-    // example, while it waits behind an earlier message.
+    // A message's queued event normally removes it from the in-flight list. Remove it here if it has no event, as when
+    // it is waiting behind an earlier message.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 

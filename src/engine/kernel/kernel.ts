@@ -100,7 +100,7 @@ export class Kernel implements ClientOut {
     return this.core.processed;
   }
 
-  /** The replicas of all services, by run-wide index (`Slot`). Each clone has its own. */
+  /** The replicas of all services, indexed by `Slot`. Clones of the kernel do not share these objects. */
   get replicas(): readonly ReplicaView[] {
     return this.members.all;
   }
@@ -133,7 +133,10 @@ export class Kernel implements ClientOut {
     return this.deliveryFilter.pairs.list(fault);
   }
 
-  /** A link's current loss rate, extra delay and storm (a period of added delay and loss), ignoring cuts. */
+  /**
+   * A link's current loss rate, extra delay and storm state, regardless of cuts. A storm is a period of added delay and
+   * loss.
+   */
   fibre(index: number): FibreCondition {
     return this.transport.network.condition(this.core.now, index);
   }

@@ -30,7 +30,7 @@ export class ManualReply {
     this.ready = new Map([...this.ready, [act.client, act]]);
   }
 
-  /** On a message's arrival: if the user chose a reply for this request, sends it and returns true. */
+  /** Answers an arriving request with the reply that the user chose for it, if any. Returns true if it did. */
   takes(transit: Transit): boolean {
     if (this.ready.size === 0 || transit.from >= 0) return false;
     const { core, mail, replicas } = this.port;
@@ -67,8 +67,8 @@ export class ManualReply {
   }
 
   /**
-   * Among the versions of `key` that clients have read or written, returns the latest whose value equals `tells`.
-   * Searches only the service that received the operation with id `asking`.
+   * Finds the latest version of `key` whose value is `tells`, in the history of the service that received operation
+   * `asking`.
    */
   private known(asking: OperationId, key: Key, tells: number): Value | undefined {
     const records = this.port.clients.history?.records ?? [];

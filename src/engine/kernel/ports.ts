@@ -73,10 +73,7 @@ export interface Flight {
 }
 
 export interface ClientPort {
-  /**
-   * The operations so far. When the user types a replica's answer by hand, they are searched for a version with that
-   * value.
-   */
+  /** The operations so far. Used to find a value's version when the user replies in place of a replica. */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;
@@ -111,7 +108,7 @@ export interface ClientPort {
 export interface ClientOut {
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void;
   setAlarm(client: ClientId, at: Micros, token: number): void;
-  /** Stateless uniform draw in [0, 1) for (purpose, client, ordinal). */
+  /** Returns a uniform random number in [0, 1). Within a run, the same arguments give the same number. */
   draw(purpose: string, client: ClientId, ordinal: number): number;
 }
 
@@ -135,7 +132,10 @@ export interface Observer {
   waiting?(now: Micros, flight: Flight, why: 'held' | 'paused'): void;
   /** Called when an intervention, such as a drop or a hold, acts on a message. For a drop, `died` is called next. */
   touched?(now: Micros, action: InterceptAction, flight: Flight): void;
-  /** Called when a fault between two hosts begins or ends (`on`), before any messages that it held are delivered. */
+  /**
+   * Called when a fault between two hosts begins (`on` is true) or ends. Messages that the fault held back are
+   * delivered after this call.
+   */
   pairChanged?(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void;
   /** A live replica was paused or resumed. `resumed` is called before its backlog is processed. */
   paused?(now: Micros, slot: Slot): void;

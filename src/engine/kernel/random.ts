@@ -99,8 +99,8 @@ export class KeyedRandom {
   }
 
   /**
-   * Hashes the fixed part of a random draw's key, for use with `keyedDraw`. Calling `keyedDraw` directly is faster, but
-   * bypasses `recorder`.
+   * Precomputes the part of the hash that `keyedDraw` can reuse across draws. Drawing this way is faster than
+   * `uniform`, but the draws are not reported to `recorder`.
    */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);

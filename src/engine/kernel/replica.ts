@@ -14,7 +14,7 @@ import type { Endpoint, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** A journal record for which the protocol gets a `synced` input once the record is on disk. */
+/** A journal record awaiting a disk sync. Once it is on disk, the protocol is notified with a `synced` input. */
 interface Announced {
   readonly record: JournalRecord;
   /** The record's position in the journal. It never changes, since records truncated from the start still count. */
@@ -144,7 +144,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Takes the newest pending "record is on disk" notification that is now due. Older ones are discarded. */
+  /** Removes the pending sync notifications of all records that are now on disk, and returns the newest. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);

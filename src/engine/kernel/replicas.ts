@@ -31,7 +31,7 @@ const QUEUE = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
 
-/** True for a client's request, also when another replica forwards it. */
+/** True for a client's request, whether it arrives directly or is forwarded by another replica. */
 const isRequest = ({ protocol }: Replica, transit: Transit): boolean =>
   isClientLeg(transit)
     ? transit.kind === 'request'
@@ -238,16 +238,15 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // Hold the host's queued messages until it resumes; `admits` puts them in the paused replica's backlog. For
-    // simplicity, their processing then starts over, ahead of later arrivals.
+    // Hold the host's queued messages until it resumes; `admits` stores them. For simplicity, their processing then
+    // starts over, ahead of later arrivals.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }
   }
 
   /**
-   * Resumes a paused host: sends the messages that waited for a now finished disk sync, then processes the queued
-   * inputs.
+   * Resumes a paused host. It first sends the messages whose disk sync has finished, then processes its queued inputs.
    */
   resume(host: number): void {
     const { core } = this;
@@ -279,11 +278,15 @@ export class Replicas implements HostPort {
     }
   }
 
-  /** Switches a service's mode. Crashed or paused replicas switch on recovery. Returns true if the protocol changes. */
+  /**
+   * Switches a service's mode, and returns true if that changes its protocol. Crashed or paused replicas switch when
+   * they recover.
+   */
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocols[service] !== protocol.name;
     this.protocols[service] = protocol.name;
-    // Separate old from new protocol messages by id, not by time, because both can be sent at this same instant.
+    // Messages with ids below `sent` belong to the old protocol. Send time would be ambiguous, since both protocols can
+    // send at this instant.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;
@@ -331,7 +334,7 @@ export class Replicas implements HostPort {
     this.receive(transit);
   }
 
-  /** Fires a timer that expired during a pause, unless an earlier backlog item has reset it. */
+  /** Fires a timer that expired during a pause, unless the replica has reset it since resuming. */
   private fireLate({ timer: named, deadline }: DueTimer): void {
     const timer = this.timers.fire(named, deadline, this.all);
     if (timer) this.timeout(this.all[timer.replica]!, timer);

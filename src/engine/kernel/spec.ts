@@ -56,7 +56,7 @@ export interface Successor {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly config: object;
   readonly syncInterval: Micros;
-  /** The replica's journal after a mode switch, built from its old state. Null if it keeps its protocol and state. */
+  /** The replica's journal after a mode switch, built from its old state. Null if the protocol stays the same. */
   readonly journal: readonly { readonly kind: string }[] | null;
 }
 
@@ -69,7 +69,7 @@ export type ResolvedIntervention =
       readonly kind: 'cut';
       readonly at: Micros;
       readonly fibres: readonly number[];
-      /** Position of the cut on each link, in per mille from end a. Defaults to 500. */
+      /** Where each link is cut, in thousandths of its length from its endpoint `a`. Defaults to 500. */
       readonly where?: readonly number[];
     }
   | { readonly kind: 'heal'; readonly at: Micros; readonly fibres: readonly number[] }
@@ -128,7 +128,7 @@ export type ResolvedIntervention =
       readonly kind: 'switch';
       readonly at: Micros;
       readonly service: number;
-      /** The mode's name, for the trace. */
+      /** The new mode's name, which is recorded in the run's trace. */
       readonly mode: string;
       readonly protocol: ProtocolInfo;
       readonly succeed: ModeTransition;
@@ -159,7 +159,7 @@ export interface ResolvedMessageIntervention {
   readonly hosts: HostPair | null;
   /** True if the target is a client request or reply that is being forwarded between two hosts. */
   readonly relayed: boolean;
-  /** The operation that the message serves; 0 for none. */
+  /** The client operation that the message belongs to; 0 for none. */
   readonly serves: OperationId;
   /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
@@ -173,7 +173,7 @@ export interface ResolvedMessageIntervention {
 }
 
 export interface FibreCondition {
-  /** Probability that a message entering the link is lost, excluding storm losses. */
+  /** Probability that a message entering the link is lost. Excludes temporary loss (see `stormUntil`). */
   readonly loss: number;
   /** Extra latency each time a message crosses the link. */
   readonly extra: Micros;

@@ -33,8 +33,8 @@ export interface StreamPort {
 }
 
 /**
- * The undelivered messages of one in-order connection, as indices into the in-flight list. The messages in `behind`
- * cannot be delivered before the earlier ones in `missing`.
+ * Head-of-line blocking on one connection: the messages in `behind` have arrived, but wait for earlier ones in
+ * `missing`. Both hold indices into the in-flight list.
  */
 interface Gaps {
   readonly missing: readonly number[];
@@ -64,7 +64,7 @@ export class Streams {
     return new Streams(core, port, this.gaps);
   }
 
-  /** Called on a message's arrival or loss. True if it will be resent or must wait for an earlier message. */
+  /** Called when a message arrives or is lost. True if the message will be resent or must wait for an earlier one. */
   defers(transit: Transit, place: number): boolean {
     if (transit.doom !== null) {
       return transit.doom.why === 'loss' && this.sendAgain(transit, place);
@@ -133,7 +133,7 @@ export class Streams {
     this.gaps.set(connection, { missing: [...missing, place], behind });
   }
 
-  /** True if a message sent before `transit` is still missing, in which case the gap is reported to the sender. */
+  /** True if a message sent before `transit` is still missing. Reports each missing message to the sender. */
   private isBehind(transit: Transit, { missing }: Gaps): boolean {
     const { places } = this.port.inFlight;
     const earlier = missing.filter((place) => places[place]!.id < transit.id);

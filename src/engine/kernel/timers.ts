@@ -70,8 +70,8 @@ export class Timers {
   }
 
   /**
-   * Handles a timer event. Returns the timer if it fires, or null if it is stale, cancelled or postponed. If its
-   * replica is paused, the timer stays due until `fire` is called.
+   * Handles a timer's queued event. Returns the timer if it is due; null if it was cancelled or rescheduled. If its
+   * replica is paused, the timer stays pending until `fire` is called.
    */
   ring(
     now: Micros,

@@ -1,6 +1,6 @@
 /**
- * The trace hash: a rolling hash over every event's time, kind, entities and payload integers, readable at any
- * moment. Data kept only for display or metrics is not hashed.
+ * The trace hash: a rolling hash of each event's time, kind, entities and integer payload. It can be read at any point
+ * in a run. Data kept only for display or metrics is not hashed.
  */
 import type { Micros } from '../model.ts';
 import { hashText, mixHash, upper } from './random.ts';
@@ -104,7 +104,7 @@ export class Trace {
     this.integer(this.hashOf(text));
   }
 
-  /** Hashes plain data recursively: at each level numbers first, then the other values. */
+  /** Hashes plain data recursively. At each level, numbers are hashed before other values. */
   deeply(value: unknown): void {
     this.fold(this.putDeeply(0, value));
   }
@@ -146,7 +146,7 @@ export class Trace {
     return end;
   }
 
-  /** Buffers an object's top-level numbers and `true` flags, in property order. */
+  /** Adds an object's top-level numbers and `true` flags to the hash input, in property order. */
   private putNumbers(from: number, fields: Fields): number {
     let end = from;
     for (const name in fields) {

@@ -12,7 +12,10 @@ export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /** Tells apart messages with the same `cause`. It is derived from the previous message in the chain. */
+  /**
+   * A hash that tells apart messages with the same `cause`. It is computed from the `index` of the message that
+   * triggered this one.
+   */
   readonly index: number;
 }
 
@@ -86,11 +89,14 @@ export class Transit implements Flight {
   course: readonly Leg[] | RouteResolver = EMPTY_ROUTE;
   /** The time at which the message will arrive if it is not dropped. */
   dueAt: Micros = 0;
-  /** How the message will be dropped unless the network changes first; null if it will arrive. */
+  /** How the message will be lost if the network stays as it is; null if it will arrive. */
   doom: DeathRecord | null = null;
   fate: Flight['fate'] = 'flying';
   death: DeathRecord | null = null;
-  /** The scheduled time of this message's delivery event. Events at other times, left by rescheduling, are ignored. */
+  /**
+   * When this message's delivery is scheduled. Rescheduling leaves stale events in the queue, which are ignored because
+   * their time differs.
+   */
   queuedAt: Micros = -1;
   /** Number of queued events that refer to this message. */
   queued = 0;
@@ -98,7 +104,7 @@ export class Transit implements Flight {
   resent: Resent | null = null;
   /** True if the message has arrived but is waiting for an earlier one (in-order delivery). */
   waits = false;
-  /** True if the sender has crashed since sending, so a loss is not retransmitted. */
+  /** True if the sender crashed after sending this message, so it will not be retransmitted if lost. */
   abandoned = false;
 
   /** Takes positional arguments, because an options object would allocate 50% more memory per message. */

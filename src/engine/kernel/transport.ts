@@ -92,7 +92,7 @@ export class Transport implements StreamPort {
     return counts && !doom ? transit : null;
   }
 
-  /** Marks a message as delivered. `numbers` is the protocol's summary of it for the trace. */
+  /** Marks a message as delivered. `numbers` are the message's fields to include in the trace hash. */
   deliver(transit: Transit, numbers: readonly number[] | null = null): void {
     transit.fate = 'delivered';
     this.delivered++;
@@ -106,7 +106,7 @@ export class Transport implements StreamPort {
     this.streams?.close(transit);
   }
 
-  /** Reports a lost packet to observers. `message` itself stays in flight, to be retransmitted. */
+  /** Tells observers that `packet`, one attempt to send `message`, was lost. `message` will be retransmitted. */
   lose(packet: Transit, message: Transit): void {
     packet.id = this.sent++;
     this.recordLoss(packet, { ...packet.doom!, why: 'resent' });

@@ -1,6 +1,6 @@
 /**
- * The idealized quorum system of the papers: each replica is one link from the coordinator, with no processing
- * time, disk, repair or failures. One client writes and others read back.
+ * An idealized quorum system, as research papers model it: each replica is one link from the coordinator, with no
+ * processing time, disk, repair or failures. One client writes and others read back.
  */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';

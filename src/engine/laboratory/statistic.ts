@@ -1,6 +1,6 @@
 /**
- * How an experiment's samples are summarized. The kind `share` is the fraction of samples in the range [`from`,
- * `below`).
+ * How an experiment's samples are summarized: by their mean, a quantile, or the fraction that is at least `from` and
+ * less than `below`.
  */
 export type Statistic =
   | { readonly kind: 'mean' }

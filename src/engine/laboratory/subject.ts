@@ -1,4 +1,4 @@
-/** The quantities that the laboratory compares with published figures. Each kind has a translated description. */
+/** The quantities that the laboratory measures and compares with the results in published papers. */
 import type { ConsistencyLevelName } from '../scenario/types.ts';
 
 interface Quorums {

@@ -1,6 +1,6 @@
 /**
- * Vector clocks as in the Dynamo paper (§4.4): for each version, the number of each server's versions in its
- * causal past, itself included. The engine's own vectors hold timestamps instead of counts.
+ * Derives vector clocks as in the Dynamo paper (§4.4), which count the writes that each server coordinated. The
+ * engine's own vectors hold timestamps instead.
  */
 import type { VersionId } from '../model.ts';
 import type { DynamoRecord, DynamoVersion } from '../protocol/dynamo/types.ts';

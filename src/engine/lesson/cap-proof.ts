@@ -38,7 +38,7 @@ export interface ProofWorld {
   readonly oneStory: boolean;
 }
 
-/** Returns the run's first scripted payment, its amount and the first later read; null if either request is missing. */
+/** Returns the run's first scripted payment, its amount, and the first read after it. Null if there is no such pair. */
 export function findProofRequests({ interventions }: Run) {
   const asked = interventions.filter((act) => act.kind === 'invoke');
   for (const payment of asked) {
@@ -50,7 +50,10 @@ export function findProofRequests({ interventions }: Run) {
   return null;
 }
 
-/** Extracts the CAP proof exercise's setup. Null unless the run has a payment and then a read, on a plain number. */
+/**
+ * Extracts the CAP proof exercise's setup. Null unless the run has a payment followed by a read, and the service stores
+ * only plain numbers.
+ */
 export function proofSetupIn(simulation: Simulation): ProofSetup | null {
   const { run, now: until, scenario } = simulation;
   const asked = findProofRequests(run);
@@ -121,8 +124,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the learner's possible reply pairs that are consistent and available both with and without the payment.
- * `hears` means no partition, so the read's reply may differ between the two cases.
+ * Counts the ways to answer the payment and the read that are consistent and available in both executions, with and
+ * without the payment. If `hears` (no partition), the read's answer may differ in each.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

@@ -32,11 +32,11 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written. If `did` is `reached`, this is the required quorum size instead. */
+  /** The value read or written. In a row that shows the reachable hosts (`reached`), the quorum size needed. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
-  /** The operation's outcome. If a payment spans several rows, this is null in all but the last. */
+  /** The operation's outcome. If one operation takes several rows of the figure, only its last row has this. */
   readonly outcome: Outcome | null;
 }
 
@@ -131,7 +131,7 @@ function quorums(seen: Observed): FigureData {
     });
     const readAt = writing?.time ?? one.finishedAt;
     const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
-    // Draw a write only if it was acknowledged and was not a read repair.
+    // Draw only acknowledged writes. Skip a write made by a read, which is just read repair.
     if (!acknowledged || one.op.f === 'read') return [read];
     return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
   });
@@ -179,7 +179,7 @@ function sum(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes }] };
 }
 
-/** Builds a lesson diagram of the latest write next to the values held on the other side of the partition. */
+/** Builds a lesson diagram that compares the latest write with the values on the other side of the partition. */
 function newest(seen: Observed): FigureData {
   const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
   if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
@@ -196,7 +196,10 @@ function newest(seen: Observed): FigureData {
   return { as: 'boxes', rows: [{ boxes: [sent, ...boxes] }] };
 }
 
-/** Builds a diagram with one row per run: the path from the paying client to the reader, or else to the leader. */
+/**
+ * Builds a diagram with one row per run. Each row shows the path from the paying client to the reading client, or to
+ * the leader if there is no read.
+ */
 function paths(runs: readonly Observed[]): FigureData {
   const [payer] = runs.flatMap(paymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };

@@ -17,8 +17,8 @@ export const readingsFor = (exercise: Exercise): readonly string[] => [
 ];
 
 /**
- * True if all of the goal's conditions hold and no request is pending. A goal that itself tests `waiting` may have
- * pending requests.
+ * True if all of the goal's conditions hold and no request is pending. Pending requests are allowed if the goal has its
+ * own condition on their number (`waiting`).
  */
 export const isReached = (goal: readonly Condition[], readings: LessonReadings): boolean =>
   allMet(goal, readings) && (readings['waiting'] === 0 || readingsIn(goal).includes('waiting'));

@@ -124,8 +124,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts violations of the invariant `id` in the displayed service. Without a partition (`isWhole`), replicas must
-    // already agree: there is no grace period.
+    // Counts violations of the invariant `id` in the displayed service. If there is no partition, replicas are expected
+    // to have converged already, with no grace period.
     case 'broken':
       return breaches(
         id as InvariantName,

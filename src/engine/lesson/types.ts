@@ -20,8 +20,8 @@ export interface BetOption {
   /** Text key of the feedback for learners who chose this option, if it is wrong. */
   readonly reply?: string;
   /**
-   * Text key of the explanation of why this option is correct. Hidden if the learner chose a wrong option that has a
-   * `reply`.
+   * Text key of the explanation to show if this option is correct. It is omitted if the learner chose a wrong option
+   * that has its own feedback (`reply`).
    */
   readonly why?: string;
 }

@@ -8,20 +8,20 @@ import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
 /**
- * A version in the ancestry graph. Simulation clones share these nodes. The only mutable field is `met`, which marks
- * the node as visited by holding the id of the last graph search that reached it.
+ * A version in the ancestry graph. Nodes are shared between simulation clones, so only `met` may change. It is a
+ * visited marker: the id of the last graph search that reached the node.
  */
 interface VersionNode {
   readonly parents: readonly VersionId[];
   /**
-   * Numbers the versions in order of first arrival at any replica, so parents come before children. -1 if this version
-   * has reached no replica.
+   * This version's rank in order of first arrival at any replica, so a parent ranks before its children. -1 if this
+   * version has reached no replica.
    */
   readonly birth: number;
   met: number;
 }
 
-/** Once a client has seen this many versions of a key, adding a version to its list removes that version's ancestors. */
+/** Once a client has seen this many versions of a key, ancestor versions are pruned from its list. */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 
@@ -37,7 +37,7 @@ export class Ancestry {
     this.born(INITIAL);
   }
 
-  /** Call when a client starts a write. Makes `version` descend from all versions of the key that the client saw. */
+  /** Call when a client starts a write. Records the key's versions that the client has seen as ancestors of `version`. */
   begin(version: VersionId, client: ClientId, key: Key): void {
     const known = this.contexts.get(key)?.[client];
     if (known) this.set(version, known, this.birthOf(version));
@@ -49,7 +49,7 @@ export class Ancestry {
     if (!contexts) this.contexts.set(key, (contexts = []));
     const known = contexts[client] ?? NONE;
     if (known.includes(version)) return;
-    // Prune the ancestors of `version` only once the list is long; doing it on every call is too slow.
+    // Ancestors of `version` are redundant in `known`. Pruning them is slow, so wait until the list is long.
     const news =
       known.length < CONTEXT_PRUNE_SIZE
         ? known
@@ -103,7 +103,9 @@ export class Ancestry {
     return copy;
   }
 
-  /** Visits `version` and its ancestors until `ends` returns true, skipping those created before `oldest`. */
+  /**
+   * Visits `version` and its ancestors until `ends` returns true. Skips ancestors whose `birth` rank is below `oldest`.
+   */
   private search(
     version: VersionId,
     oldest: number,

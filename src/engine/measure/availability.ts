@@ -54,7 +54,7 @@ export class AvailabilityMeter {
     const yes = isServed(record);
     add(this.byPlace, record.place, yes);
     const all = this.holding[record.client]!;
-    // No availability metric counts a request that reached no live replica: no system could have served it.
+    // Exclude a request that reached no live replica from all availability metrics: no system could have served it.
     const marks = (all & MARK.total) === 0 ? 0 : all;
     this.waiting[record.client] = NO_OPERATION;
     const { total, sticky, majority } = this.formal;

@@ -111,7 +111,10 @@ export class Causes {
     return copy;
   }
 
-  /** Records a protocol switch. Such a service may give stale replies, since at most one of its two protocols is Raft. */
+  /**
+   * Records that a service switched protocol. It therefore runs a protocol other than Raft for part of the run, so its
+   * stale replies need not be bugs.
+   */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -247,14 +250,14 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // An overdue message that is still `flying` is waiting in the host's queue, so assume that it arrives no earlier
+    // An undelivered message that is past `dueAt` is waiting in the host's queue. Assume that it arrives no earlier
     // than the read's reply.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // `lag` is how late the write reached the replica: the time since the stale read's reply or, if the read was still
-    // in progress, since its start.
+    // `lag` is how long after the stale read's reply the write arrived. If the write arrived during the read, `lag` is
+    // measured from the read's start instead.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
@@ -272,20 +275,21 @@ export class Causes {
   }
 
   /**
-   * Finds the cause when a replica discarded the missed write in favour of version `by`. The cause is clock skew if
-   * `by` was acknowledged before that write began.
+   * Finds the cause of a violation when a replica discarded the missed write in favour of version `by`. If `by` was
+   * acknowledged before the missed write began, clock skew is to blame.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The reader's own write won, so the missed write must have arrived after the read. Blame replication lag.
+      // The stale operation is an update, and its own write won. The missed write must have arrived after the update's
+      // read, so blame replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // The write reached this replica and was not overwritten, so the replica must be a sloppy-quorum fallback that
-    // handed it off. Find out why the reader could not reach it.
+    // Nothing overwrote the write, so this replica must have stored it only as a hint (sloppy quorum) and handed it
+    // off. Find out why the write was out of the reader's reach.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -313,7 +317,7 @@ export class Causes {
     const { reader, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.keeps) return this.outOfReach(miss, slot);
-    // Here the replica that served the read also coordinated the missed write. If it crashed in between, blame that.
+    // One replica both coordinated the missed write and served the read. Blame a crash if it had one in between.
     if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
     const at = this.appearances.get(write.id) ?? 0;
     // If the read began before the write was applied, the cause is lag.
@@ -348,7 +352,7 @@ export class Causes {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
         const interval = this.eras.apart(other, slot, from, to);
-        // If the write was never sent to `slot`, also report the replica that held the write (`other`).
+        // If the write was never sent to replica `slot`, name the replica that had it (`other`) in the cause.
         const holder = wasSent ? {} : this.holder(other);
         if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);

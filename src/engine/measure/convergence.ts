@@ -1,6 +1,6 @@
 /**
- * Measures how long replicas take to converge: all live ones must catch up with the data that existed when the last
- * fault ended, and no fault may remain. If no fault has ended, timing starts 10 s before the end of the run.
+ * Measures how long live replicas take to get all data that existed at the last heal, restart or resume. Timing waits
+ * until no link is cut or blocked. With no such event, it starts 10 s before the run ends.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -13,7 +13,7 @@ import type { LiveRunState, World } from './world.ts';
 type Stamp = readonly [number, number];
 /** The state that replicas must reach to converge: Raft's highest log index, or each key's newest timestamp. */
 type Target = {
-  /** Which fork of the log `index` is on, if a forced takeover split the log. The highest one survives. */
+  /** The log branch that `index` is on. A forced takeover can fork the log; the highest branch survives. */
   readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
@@ -36,7 +36,7 @@ export class Convergence {
   private targets: readonly Target[] = [];
   /** Each unconverged replica, with the number of keys or log entries that it lacks. Null until measuring begins. */
   private lagging: Map<Slot, number> | null = null;
-  /** When a lagging replica last made progress, or a message needed for convergence was dropped. */
+  /** The last time that a lagging replica made progress or a message needed for convergence was dropped. */
   private lastActivityAt: Micros = 0;
   /** The longest delay of a message between replicas since measuring began. */
   private slowest: Micros = 0;
@@ -54,7 +54,7 @@ export class Convergence {
   }
 
   /**
-   * The time since which the lagging replicas count as stuck: their last progress, plus an allowance for message
+   * The time from which lagging replicas count as stuck: the time of their last progress plus an allowance for message
    * delays. Null if no replica is known to lag.
    */
   get stuckSince(): Micros | null {
@@ -99,7 +99,7 @@ export class Convergence {
     this.begin(now, replicas);
   }
 
-  /** Called on a mode switch. Recomputes the state that replicas must reach, if measuring has begun. */
+  /** Called on a mode switch. If convergence is being timed, recomputes the state that replicas must reach. */
   switched(now: Micros, replicas: readonly ReplicaView[]): void {
     if (this.lagging) this.begin(now, replicas);
   }
@@ -114,7 +114,7 @@ export class Convergence {
     return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
   }
 
-  /** Called before the events at `now`. If nothing has healed, starts measuring convergence 10 s before the run ends. */
+  /** Called before the events at `now`. In a run with no heal, starts measuring convergence 10 s before the end. */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
     if (!this.healed && this.lagging === null && now > start && start >= 0) {
@@ -176,8 +176,8 @@ export class Convergence {
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
       if (own !== branch) return own > branch ? 0 : Infinity;
-      // A Raft replica lacks the log entries that it has not applied yet. Also count the versions inherited from the
-      // previous protocol (`hintsFor`) that are still waiting to be written to the log.
+      // For Raft, count the unapplied log entries, plus any versions from before a mode switch that are not yet in the
+      // log (`hintsFor`).
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }

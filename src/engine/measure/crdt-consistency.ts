@@ -17,7 +17,7 @@ export interface CrdtMismatch {
 export interface CrdtMeasures {
   /** The first case in which two replicas had received the same updates but held different values. */
   readonly unlike: CrdtMismatch | null;
-  /** How many times two replicas with the same set of updates were checked for having equal values. */
+  /** The number of comparisons made between the values of two replicas that had received the same updates. */
   readonly compared: number;
   /** Total overselling: the sum, over all stock counters, of how far each fell below zero at worst. */
   readonly belowZero: number;
@@ -80,8 +80,8 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // Only the first mismatch (`unlike`) is recorded. Values from a replicated log have no `mark`, and are checked
-      // elsewhere.
+      // Skip values from a replicated log (they have no `mark`), which are checked elsewhere. Also skip everything once
+      // a mismatch (`unlike`) has been found.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
       // Replicas that have merged the same updates must show the same value. Compare by version vector (`merged`),

@@ -1,7 +1,6 @@
 /**
- * Computes current divergence and pending hints on demand, in O(replicas x keys). The newest version is the
- * conflict winner among the live responsible replicas (for Raft, the highest applied index). After a switch of
- * protocol, the new protocol's versions count as newer than the old one's.
+ * Counts pending hints, and the live replicas that lack a key's newest version (under Raft, the one with the highest
+ * applied index). Computed on demand, in O(replicas x keys).
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
@@ -38,7 +37,7 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
 }
 
 /**
- * Returns a number for comparing versions. CRDTs use `mark`, a hash of all their changes, because `id` identifies only
+ * A number that identifies a version. For a CRDT it is `mark`, a hash of all its changes, because `id` identifies only
  * the last change.
  */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
@@ -55,7 +54,7 @@ function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   return true;
 }
 
-/** The versions held by one running replica, read once and reused for every key on which the replicas differ. */
+/** A running replica and its versions, read once so that they can be compared for many keys. */
 interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;

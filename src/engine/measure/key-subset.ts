@@ -16,7 +16,7 @@ import type { World } from './world.ts';
 export interface KeySubset {
   readonly service: string;
   readonly has: (key: Key) => boolean;
-  /** If true, also includes payments that use this service's accounts but were sent to another service. */
+  /** If true, also includes payments that were sent to another service but use an account held by `service`. */
   readonly hasFrontServices?: boolean;
   /**
    * @deprecated Use `hasFrontServices`. This has the same effect, and also adds the deprecated `bill` field to the
@@ -40,7 +40,7 @@ const worldOf = (world: World, { service, has }: KeySubset): World => ({
   })),
 });
 
-/** Returns the measures for a subset of keys. Messages, samples and convergence stay run-wide. */
+/** Returns the metrics for a subset of keys. Message counts, samples and convergence still cover all keys. */
 export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubset): Measures {
   const all = measurer.measures(now);
   const watched = measurer.attached();

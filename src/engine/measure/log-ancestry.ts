@@ -1,6 +1,6 @@
 /**
- * Rebuilds the ancestry of a Raft service's versions from the history, at a mode switch. A write descends from the
- * version it read and from writes acknowledged before it began.
+ * At a mode switch, works out which of a Raft service's versions descend from which. A write descends from the version
+ * it read, and from the writes acknowledged before it began.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -21,7 +21,7 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // This write built on `seen`, so process `seen` first. If the two overlapped, `seen` may come later in the
+      // Process the parent version (`seen`) first. If the two writes overlapped, the parent can come later in the
       // history.
       learn(seen);
       ancestry.descends(id, seen.id);

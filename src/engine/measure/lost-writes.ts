@@ -1,6 +1,6 @@
 /**
- * Detects lost writes: acknowledged writes that are stored nowhere, or that all live replicas overwrote with an
- * unrelated version. Reports are final. Raft is tracked only after a mode switch.
+ * Detects lost writes: acknowledged, but stored nowhere or overwritten on all live replicas by an unrelated version. A
+ * reported loss is final. Raft services are checked only once their mode is switched.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -88,8 +88,8 @@ export class LostWrites {
    * deliberately overwrites the versions now held by the replicas in `there`.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // If the request's version already exists, this is a retry at another coordinator. A retry may overwrite more
-    // versions.
+    // A request that has already created a version is being retried at another coordinator. Treat it like a blind
+    // write, since it may overwrite more versions there.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -105,8 +105,8 @@ export class LostWrites {
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
-    // Track the versions that a client has seen only if the scenario has blind writes (`overwrites`), since a blind
-    // write counts as replacing them all.
+    // A blind write replaces every version that its client has seen. Track those versions only if the scenario has
+    // blind writes (`overwrites`).
     const { overwrites } = this.world;
     if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
@@ -163,7 +163,7 @@ export class LostWrites {
     for (const key of this.suspects.keys()) this.recheckKey(key);
   }
 
-  /** Call when a message or hint that carried `versions` is gone. Schedules a check of whether they are now lost. */
+  /** Call when a message or hint that carried `versions` is gone. Schedules a check for lost writes among them. */
   ended(versions: readonly VersionId[], history: History): void {
     if (this.suspects.size === 0) return;
     for (let i = 0; i < versions.length; i++) {
@@ -276,7 +276,7 @@ export class LostWrites {
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // Skip a write that is known to be lost, because its ancestors have already been marked.
+      // Stop at a write already known to be lost: its ancestors were visited earlier.
       if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
       seen.add(v);
       if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
@@ -299,8 +299,8 @@ export class LostWrites {
   }
 
   /**
-   * Updates the possibly lost writes (`suspects`) after a replica stores `version`. Ancestors of `version` are not
-   * lost; suspects that every replica has overwritten are rechecked.
+   * Updates the possibly lost writes (`suspects`) when a replica stores `version`. Ancestors of `version` are cleared,
+   * and writes that every replica has overwritten are queued for a recheck.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -367,8 +367,8 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Blame a version whose timestamp beats the lost write's (`replaced`). If there is none, blame the newest stored
-    // version.
+    // Find the version that replaced the lost write: the first with a later timestamp (`replaced`), or else the newest
+    // stored version.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -398,11 +398,11 @@ export class LostWrites {
     // `older` is true if the winning write finished before the lost one began. Only clock skew lets such a write win.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if one of the replicas that answered the winning write had lost this write in a crash.
+    // Blame a crash if some replica forgot this write in a crash, and also acknowledged the winning write.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // A write with no entry in `stamps` was never stored, because its coordinator already had a later timestamp. So it
-    // also counts as beaten by timestamp.
+    // Count a write with no recorded timestamp as beaten too. Its coordinator never stored it, because it already held
+    // a later timestamp.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

@@ -54,7 +54,7 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** Equals `missed` while some service's mode allows stale reads or lost writes. Otherwise null, to save time. */
+  /** Same as `missed`, but null while no service's mode allows stale reads or lost writes, to save time. */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
@@ -336,14 +336,14 @@ export class Measurer implements Observer {
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // Ignore `sinceSwitch` while the whole run is linearizable, because the part after the switch must then be too.
+    // If the whole run is linearizable, so is the part since the last protocol switch, so ignore `sinceSwitch`.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
     // Use both checkers, as each can find violations that the other misses. `inAll` covers the whole run, and
     // `underRule` only the time since the last protocol switch.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
-    // Add the cause in place: the checker no longer uses the object, and a spread copy is slower in V8.
+    // Mutating `violation` is safe, as the checker is done with it, and faster in V8 than a spread copy.
     const found = Object.assign(violation, { cause });
     this.violations.push(underRule ? found : { ...found, inherited: true });
     this.series.violated(event.time);

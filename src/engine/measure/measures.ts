@@ -42,7 +42,10 @@ export interface ViolationCause {
   readonly missed?: VersionId;
   readonly reader?: OperationId;
   readonly replica?: ReplicaId;
-  /** The time to show in the explanation: when the missed message was dropped, or else when the reply was sent. */
+  /**
+   * The time to show in the explanation: when the missed write's message was dropped, or else a time during the read
+   * (usually when the reply was sent).
+   */
   readonly at?: Micros;
 }
 export interface FoundViolation extends Violation {
@@ -101,7 +104,7 @@ export interface MeterSample {
   readonly sent: number;
   readonly serving: number;
   readonly lost: number;
-  /** How many running replicas hold outdated data (`behind`), and on how many `keys` the replicas actually disagree. */
+  /** `behind` counts the running replicas with outdated data. `keys` counts the keys on which replicas disagree. */
   readonly behind: number;
   readonly keys: number;
   /** Number of live replicas that lack the newest version, by service. Set only if there are several services. */
@@ -114,7 +117,7 @@ export interface MeterSamples {
   readonly list: readonly MeterSample[];
 }
 
-/** Exact nearest-rank latency quantiles of successful operations, including retries. */
+/** Latency quantiles (exact, nearest-rank) of successful operations. Latency includes the time spent on retries. */
 export interface LatencySummary {
   readonly count: number;
   readonly p50: Micros | null;

@@ -1,6 +1,6 @@
 /**
- * Tracks missed and lost writes and their causes, for services that run Dynamo or have switched mode. Raft has its own
- * invariant checks instead, so the app does not load this module while it runs only Raft.
+ * Tracks missed and lost writes and their causes, for services that run Dynamo or have switched mode. Not loaded for
+ * Raft-only runs, since Raft has its own invariant checks.
  */
 import type { Violation } from '../checker/verdict.ts';
 import type { Growing } from '../history/chunked-list.ts';
@@ -40,7 +40,7 @@ export class MissedWrites {
   private propagation = new Propagation();
   private causes: Causes;
   private lostWrites: LostWrites;
-  /** A message with key versions that has been delivered to a replica but not yet processed. */
+  /** A message that carries written values and has been delivered to a replica, but not yet processed. */
   private arriving: Flight | null = null;
   private switchedOver: ReadonlyMap<number, Micros> = new Map();
   /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
@@ -66,7 +66,7 @@ export class MissedWrites {
     return copy;
   }
 
-  /** True if some service's replicas may miss a write. While false, operations and messages need no tracking. */
+  /** Whether operations and messages need tracking: true if any service has replicas that can miss a write. */
   get isConcerned(): boolean {
     return this.world.services.some((_, service) => this.mayMiss(service));
   }
@@ -107,7 +107,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The log has forked, so blame a rollback if the missed write was rolled back or no other cause was found (`bug`).
+    // The Raft log has forked. Blame a rollback if the write that the reader missed was rolled back, or if the only
+    // other explanation is a bug.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -153,12 +154,11 @@ export class MissedWrites {
     if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
-    // Under Raft, skip lost-write tracking for now: which version this write replaces depends on its eventual place in
-    // the log.
+    // Under Raft, do not track the write yet: the version that it replaces depends on its eventual log position.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // The write overwrites the coordinator's version, if the coordinator stores the key. If not, a blind write
-    // overwrites the versions on the reachable replicas that store the key.
+    // Find the replicas whose versions this write overwrites. That is the coordinator alone, if it stores the key.
+    // Otherwise, for a blind write, it is every reachable replica that stores the key.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);
@@ -216,7 +216,7 @@ export class MissedWrites {
     this.settle(now, watched);
   }
 
-  /** Called just before a protocol switch. Records as lost the acknowledged writes that are in no replica's log. */
+  /** Called just before a protocol switch. Marks an acknowledged write as lost if no replica's log has it. */
   switching(service: number, watched: LiveRunState): void {
     const since = this.switchedOver.get(service) ?? 0;
     const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);
@@ -268,7 +268,7 @@ export class MissedWrites {
       const version = flight.carries[i]!;
       const key = history.operation(version)?.op.key;
       if (key === undefined) continue;
-      // A replica not responsible for the key is a sloppy-quorum fallback, which always stores the version as a hint.
+      // A replica that does not own the key is a sloppy-quorum fallback, so it keeps the version as a hint.
       const held = protocol.responsible(state, key) ? protocol.held(state, key).id : version;
       this.propagation.arrived(flight, version, now, held);
     }

@@ -24,7 +24,8 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // `lead` is successes minus failures in a sliding window from the current request up to index `ahead`.
+  // A success ends an outage only if failures do not outnumber successes over the next `RECOVERY_WINDOW`. `lead` is
+  // successes minus failures.
   let [ahead, lead] = [0, 0];
   const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {
@@ -39,8 +40,8 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
 }
 
 /**
- * Finds the longest outage. Requests are grouped by site, service, replica and read or write, and each group is
- * searched on its own. `requests` must be in invocation order.
+ * Finds the longest outage within any one group of requests. A group shares a site, service, replica and kind (read or
+ * write). `requests` must be in invocation order.
  */
 export function longestOutageOf(
   requests: readonly OperationRecord[],

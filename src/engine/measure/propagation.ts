@@ -31,7 +31,7 @@ export interface Carrier {
   waits: Wait | null;
 }
 
-/** The mutable records of the messages that carry one version. `Packed` is their compact, read-only form. */
+/** Tracks the messages that carry one version. Mutable; `Packed` is the compact, read-only form. */
 interface Carried {
   /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
   readonly pen: object;
@@ -39,13 +39,13 @@ interface Carried {
 }
 
 /**
- * A version's message records packed into integers, a tenth of the size; used when all its messages arrived on time.
- * Per message: sender, receiver and flags in one integer, the arrival time, then optional fields.
+ * A version's message records, packed to a tenth of the size. Used only if all the messages arrived on time. See `pack`
+ * for the layout.
  */
 type Packed = readonly number[];
 /**
- * Flag bit: the packed record includes its id and send time. If unset, it uses the next id and the same time as the
- * previous record.
+ * Flag bit: the packed record stores its message id and send time. If unset, the id is the previous record's plus one,
+ * and the send time is the same.
  */
 const HAS_ID_AND_TIME = 1;
 /**
@@ -100,7 +100,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** Maximum messages recorded per version and destination: the first two and the latest. */
+/** Of the messages that carry one version to one replica, only the first two and the latest are recorded. */
 const REPEATS = 3;
 
 export class Propagation {
@@ -208,7 +208,7 @@ function carrierOf({
   };
 }
 
-/** Makes room for a new message to replica `to`: if `REPEATS` are already recorded, drops the latest. */
+/** If `carriers` already holds `REPEATS` messages for replica `to`, drops the last one to make room. */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {

@@ -4,7 +4,7 @@ import { nearestRankQuantile } from './latency.ts';
 
 export class ExactQuantiles {
   private numbers = new ChunkedList<number>();
-  /** The values up to the last query, sorted. Immutable, so clones share it. */
+  /** A sorted copy of the values, as of the last `quantile` call. Immutable, so clones share it. */
   private sorted = new Float64Array(0);
 
   get length(): number {

@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * Counts the acknowledged writes that each read missed. Covers only clients that read a fixed delay (`afterOf`) after
- * another client's write, and groups the counts by that delay.
+ * Counts the acknowledged writes that each read missed, grouped by how long after a write the client reads (`afterOf`).
+ * Clients with no such fixed delay are skipped.
  */
 export function readBack(
   records: readonly OperationRecord[],

@@ -30,8 +30,8 @@ export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly Repli
 }
 
 /**
- * How far a replica lags behind the leader of its own fork of the log, whether or not that leader is reachable. Null if
- * the replica is down or has no leader.
+ * How far a replica lags behind its leader, even if the leader is unreachable. In a split brain, uses the leader on the
+ * replica's fork of the log. Null if the replica is down or has no leader.
  */
 export function lagOf(
   replica: ReplicaView,

@@ -13,7 +13,7 @@ import type { LiveRunState, World } from './world.ts';
 
 type Service = World['services'][number];
 
-/** Keeps one `LostWrite` object per lost write, so the worker can tell that it already sent it to the main thread. */
+/** Caches each `LostWrite`, so that the worker can tell by identity which ones it has sent to the main thread. */
 const described = new WeakMap<OperationRecord, LostWrite>();
 
 function describe(write: OperationRecord): LostWrite {
@@ -29,8 +29,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * Returns the rolled-back writes to `service` invoked from `since` on: those that no `counted` replica has in memory or
- * on disk. A service-to-service call is reported as its client's operation.
+ * Returns the rolled-back writes to `service` invoked at or after `since`: those that no `counted` replica has in
+ * memory or on disk. A call from another service is reported as the client operation that caused it.
  */
 export function rolledBack(
   service: Service,

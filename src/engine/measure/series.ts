@@ -84,7 +84,7 @@ export class SeriesMeter {
     return new SeriesMeter(this.world, this);
   }
 
-  /** Starts a new period, unless the cut or heal leaves every site on the same side. */
+  /** Starts a new period if the cut or heal changed which sites are connected. */
   cutChanged(now: Micros, cut: Iterable<number>): void {
     const fibres = new Set(cut);
     const sideOf = siteComponents(this.world, fibres);
@@ -133,8 +133,8 @@ export class SeriesMeter {
   }
 
   /**
-   * Returns the partition side under which an operation is counted. That is the side of the replica that it was sent
-   * to, unless the client is on a side with no replicas, in which case it is the client's side.
+   * The partition side that an operation is counted under. This is the side of the replica that it was sent to, or the
+   * client's own side if that has no replicas.
    */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;

@@ -14,7 +14,7 @@ export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
   private readonly broken: (record: OperationRecord) => void;
-  /** The operations to check in the next batch. Keeping records instead of history events reduces garbage collection. */
+  /** The operations to check in the next batch. Held as records, not history events, to create less garbage. */
   private readonly records: OperationRecord[] = [];
 
   /** `stamps` supplies versions' timestamps. `broken` is called for each operation that violates a guarantee. */
@@ -26,7 +26,7 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // Batches of operations are checked against version timestamps, so finish the pending batch before those change.
+    // The check uses the versions' timestamps, so check the queued operations before any timestamp changes.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

@@ -10,7 +10,7 @@ const ERA = 2 ** 45;
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Each version's timestamp. Null marks a version that a caller relies on having no timestamp (see `relyOn`). */
+  /** Each version's timestamp. Null marks a version that has none yet but was passed to `relyOn`. */
   private stamps: ByOperation<Stamp | null>;
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;

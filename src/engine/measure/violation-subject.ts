@@ -30,23 +30,19 @@ export function readerOf(
     return subjectOfOrderConflict(violation, history, orderOf);
   }
   if (second === INITIAL) {
-    // The stale reader saw the initial value after `first` had been observed. Find that reader by following a real-time
-    // edge.
+    // Find the stale reader: the operation that read the initial value after version `first` had been observed.
     const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // Here `blame` only revealed the violation. The stale reader is the operation that read the older version after the
-    // newer version took effect.
+    // The blamed operation only revealed the violation. The stale reader is the one that read the older version after
+    // the newer version took effect.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
   }
   return { reader: history.operation(violation.blame), missed: second };
 }
 
-/**
- * Given two conflicting versions, returns the operation that read the older one (`reader`), together with the newer
- * version (`missed`).
- */
+/** Of two conflicting versions, returns the newer one (`missed`) and the operation that read the older (`reader`). */
 function subjectOfOrderConflict(
   { versions: [first, second], edges, blame }: Violation,
   history: History,

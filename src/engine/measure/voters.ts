@@ -15,7 +15,7 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
   return newest;
 }
 
-/** True if these replicas of one service form a majority of every voter group for the key. */
+/** True if these replicas of one service are a majority of the key's voters (in joint consensus, of both sets). */
 export function formsMajority(replicas: readonly ReplicaView[], key: Key): boolean {
   const voters = votersAmong(replicas, key);
   if (!voters) return false;

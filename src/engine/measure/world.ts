@@ -44,7 +44,7 @@ export interface LiveRunState {
   readonly calls?: CallPaths | undefined;
 }
 
-/** Returns a lookup of a running replica's version of each key, valid until it handles its next input. */
+/** Returns a function that finds a running replica's version of a key. Valid until the replica's next input. */
 export function versionsOn({
   protocol,
   state,

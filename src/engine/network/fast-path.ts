@@ -16,7 +16,7 @@ export interface FastPathHop {
   readonly delay: Delay;
   /** Extra delay for a link between regions. */
   readonly remote: Micros;
-  /** The precomputed per-link part of the hash that generates each message's random delay. */
+  /** This link's precomputed hash prefix, used to draw each message's random delay. */
   readonly prefix: number;
 }
 

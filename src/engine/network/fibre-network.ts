@@ -47,7 +47,10 @@ type Flying = readonly (Transit | undefined)[];
 
 export class FibreNetwork implements Network {
   private readonly spec: NetworkSpec;
-  /** The routing table with no links cut. Used when the current table has no route. */
+  /**
+   * The routing table with no links cut. If cuts leave a message no route, it follows this table and is dropped at the
+   * cut.
+   */
   private readonly intact: RoutingTable;
   private readonly latencies: LinkLatencies;
   private position: Int16Array;

@@ -26,9 +26,9 @@ export interface PathSpec {
 }
 
 interface Path extends PathSpec {
-  /** Expected latency of the shortest route over the links. */
+  /** Sum of the links' expected latencies along the shortest route between the two sites. */
   readonly distance: number;
-  /** Identifies this path in random latency draws. Negative, so that it cannot collide with a link's index. */
+  /** The key for this path's random latency samples. Negative, because links use their index as the key. */
   readonly entity: number;
 }
 
@@ -73,7 +73,7 @@ export class LinkLatencies {
     );
   }
 
-  /** Returns the link as a fast-path hop, or null if its delay depends on message class or site pair. */
+  /** Returns the link's precomputed delay parameters, or null if its delay depends on message class or site pair. */
   hop(fibre: number, forward: boolean, draws: KeyedRandom): FastPathHop | null {
     const { latency, reverse, classes, remote = 0 } = this.fibres[fibre]!;
     if (classes || this.paths.size > 0) return null;

@@ -64,8 +64,8 @@ const MARGIN = 0.1;
 const PER_HARM = 2;
 
 /**
- * Recommends, best first, the alternative configurations that have fewer unanswered or inconsistent requests and break
- * no guarantee. `results` holds each alternative's outcome, or null if it is invalid.
+ * Recommends configurations that would have reduced unanswered or inconsistent requests without breaking a guarantee,
+ * best first. `results` has each alternative's outcome, or null for an invalid one.
  */
 export function adviceOf(
   incident: Incident,

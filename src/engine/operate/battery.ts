@@ -59,7 +59,7 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   return { scenario, run: { ...run, interventions } };
 }
 
-/** Multiplies the request rate by `times`, with more or faster clients. Null if that exceeds the limits. */
+/** Multiplies the request rate by `times`, using more or faster clients. Null if no valid scenario can do so. */
 function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   const { crowd, clients } = scenario;
   if (crowd?.size) return resolvedWith(run, [{ path: 'crowd.size', value: times * crowd.size }]);
@@ -74,8 +74,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // Raise the load by adding clients or, failing that, by shortening the gap between their requests. A client sends one
-  // request at a time, so that gap must stay longer than its deadline.
+  // Prefer adding clients. Faster clients are a fallback, valid only if the gap between requests stays longer than the
+  // deadline, because a client sends one request at a time.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -102,8 +102,8 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
 }
 
 /**
- * Picks the minority side of a partition. Starts with `places[0]`, and adds adjacent places as long as the side holds
- * at most half of `peers`.
+ * Picks the minority side of a partition. The side starts at `places[0]` and grows into adjacent places, as long as it
+ * contains at most half of the hosts in `peers`.
  */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
@@ -202,7 +202,7 @@ export function planBattery(given: Run): BatteryPlan {
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
-  // Plan load tests only if some host or service takes time per request. Otherwise they would always pass.
+  // Plan load tests only if some host or service has a processing time. Without one, no load could cause a failure.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
     (one) => one.serviceMicros,
   );

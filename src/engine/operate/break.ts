@@ -98,7 +98,7 @@ function drawFaults(
   return [...faults.values()];
 }
 
-/** When searching for an outage, each client sends requests at this interval. */
+/** The interval between each client's requests when the goal of the search is to cause an outage. */
 const RETRY = 5 * GRAIN;
 
 /** Generates simultaneous client requests. Unless the goal is an outage, they share a key, to provoke a conflict. */
@@ -158,8 +158,8 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Shrinks a failing run to fewer requests and fewer, shorter faults. For an outage, it shortens all faults together and
- * drops whole clients, so that idle time or two failovers cannot pass for an outage.
+ * Shrinks a failing run to fewer requests and fewer, shorter faults. Outages are shrunk more coarsely, so that idle
+ * time or two separate failovers are not mistaken for one long outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -194,7 +194,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   }
   if (goal === 'outage') {
     shorten(() => true, ['to']);
-    // Remove unneeded requests, but keep all that finished: the count of finished requests must not change.
+    // Remove each request whose removal leaves the number of finished requests unchanged.
     dropRequests(reached(trial)!.requests);
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;
@@ -211,7 +211,8 @@ export function* searchForBreak({
   from = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
-  // If two user-controlled clients share a key, turn off the background clients to get a smaller counterexample.
+  // Two user-controlled clients that share a key can conflict on their own. In that case, turn off the background
+  // clients to get a smaller counterexample.
   const phones = phonesOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =

@@ -1,5 +1,6 @@
 /**
- * Builds the fault-free baseline of a run for fault injection, and supplies requests for clients that have no workload.
+ * Prepares a run for fault injection: builds its fault-free baseline, and generates requests for clients that have no
+ * workload.
  */
 import { SECOND } from '../model.ts';
 import type { Change, Micros } from '../model.ts';

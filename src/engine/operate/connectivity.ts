@@ -62,7 +62,10 @@ export class Connectivity implements Observer {
     return this.epochs.slice(indexAt(from), indexAt(to) + 1);
   }
 
-  /** Returns the start of the latest continuous period in which `holds` was true. Null if none lasted beyond `after`. */
+  /**
+   * Returns the start of the latest continuous period in which `holds` was true. Null if there is no such period, or it
+   * had ended by time `after`.
+   */
   lastBegan(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
     if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;

@@ -1,4 +1,4 @@
-/** Finds when each fault was detected: the first alert or failure suspicion that it could have caused. */
+/** Finds when each fault was detected: the first alert or suspected failure that the fault could explain. */
 import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
 import { SECOND } from '../model.ts';
@@ -32,7 +32,7 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
     return measures.violations.some(
       ({ time, cause }) => isBetween(time) && VIOLATION_CAUSES[fault.kind]?.includes(cause.kind),
     );
-  // Suspicion alerts are matched to faults elsewhere. Clock skew drops no messages, so it cannot explain an alert about
+  // Alerts about suspected replicas are matched to faults elsewhere. Clock skew drops no messages, so it cannot explain
   // lag or failed requests.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
   // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
@@ -45,7 +45,7 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
   });
 }
 
-/** The time of the first alert or suspicion that the fault explains; null if there is none before `until`. */
+/** The time at which an alert or a failure detector first detected the fault. Null if neither did before `until`. */
 export function firstSignOf(
   watch: Watch,
   measures: Measures,

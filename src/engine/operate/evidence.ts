@@ -24,8 +24,8 @@ export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
   /**
-   * When each kind of `Mishap` occurred in each service, in ascending order. Unlike `requests`, this also covers
-   * heartbeats.
+   * The sorted times of each kind of `Mishap` (such as a lost message) in each service. Unlike `requests`, this
+   * includes mishaps to heartbeats.
    */
   private readonly times = new Map<string, Micros[]>();
 

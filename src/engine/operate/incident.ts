@@ -62,8 +62,8 @@ export interface Incident {
   readonly unanswered: number;
   readonly inconsistent: number;
   /**
-   * Requests that are still awaiting admission. Like `skipped` (never sent, as the client was busy), they are not
-   * counted in `requests`.
+   * `waiting` counts requests still in the admission queue. `skipped` counts those that a busy client never sent.
+   * Neither is included in `requests`.
    */
   readonly waiting: number;
   readonly skipped: number;
@@ -87,7 +87,7 @@ export interface Incident {
   /** Number of writes lost to a crash rather than to a write conflict. */
   readonly lostInCrashes: number;
   readonly longestLeaderless: Micros | null;
-  /** The longest outage during which the replica could still reach every peer that it needed. */
+  /** The longest outage, counting only requests whose replica could reach every peer that it needed. */
   readonly longestAvoidableOutage: Micros;
   /** The p99 latency of successful requests. */
   readonly p99: Micros | null;
@@ -95,7 +95,7 @@ export interface Incident {
 
 const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
 
-/** Faults this close together count as simultaneous, because faults injected during a pause are 1 µs apart. */
+/** Faults this close together count as simultaneous: those injected while playback is paused are 1 µs apart. */
 const INSTANT: Micros = 1000;
 
 function eventsOf(

@@ -41,7 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** The sampled states that each replica has yet to catch up with, oldest first. Indexed by service, then replica. */
+  /** By service and replica: the earlier states of the service's data that the replica has yet to reach, oldest first. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 

@@ -27,8 +27,8 @@ interface Message {
 }
 
 /**
- * The message kinds that reset a follower's election timer, provided that they match its term and epoch. Each forced
- * takeover starts a new epoch.
+ * The message kinds that reset a follower's election timer, if the message has the follower's term and epoch. Each
+ * forced takeover starts a new epoch.
  */
 const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
@@ -58,8 +58,8 @@ export class Suspicions implements Observer {
     else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
-    // After a forced takeover, this replica's election timer only counts down the takeover's delay. Forget the leader
-    // that it followed, so that the timeout is not recorded as suspecting that leader.
+    // After a forced takeover, this replica's election timer fires to complete the takeover. Forget the old leader, so
+    // that this timeout is not recorded as a suspicion.
     else if (kind === 'took-over') this.followed.delete(by);
   }
 
@@ -100,8 +100,8 @@ export class Suspicions implements Observer {
   }
 
   /**
-   * Replica `by` suspects that replica `of` has failed. Returns the start time of the real fault that justifies the
-   * suspicion, even if that fault has ended, or null if there was none.
+   * Returns the start time of the real fault, possibly over by now, that justifies replica `by` in suspecting replica
+   * `of`. Null if the suspicion is false.
    */
   private faultOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
@@ -111,15 +111,15 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // A follower (`by`) is also right to suspect a reachable leader (`of`) that stepped down because a fault cost it
-    // its majority.
+    // The suspicion is also justified if the leader (`of`) is reachable but stepped down after a fault cut it off from
+    // the majority.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }
 
-  /** Returns the time at which faults cut the leader `by` off from a majority of the voters, or null if they have not. */
+  /** When faults left the leader (`by`) unable to reach a majority of the voters, or null if they have not. */
   private majorityLostAt(by: Slot): Micros | null {
     const { protocol, state, id: self } = this.replicas()[by]!;
     const times = protocol.deciders(state!, '').groups.flatMap((voters) => {

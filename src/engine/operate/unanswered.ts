@@ -17,7 +17,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Failure reasons that count as unavailability. All other reasons count as hitting a business limit. */
+/** Failure reasons that count as unavailability. Any other reason counts as hitting a limit, such as a spending cap. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -26,8 +26,8 @@ function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord
 }
 
 /**
- * Why the replica `slot` cannot serve a read or write of `key` while the network is in state `epoch`: it cannot reach a
- * quorum, or cannot reach the leader. Null if it can reach all that it needs.
+ * Returns what replica `slot` needs for a read or write of `key` but cannot reach: a quorum or the leader. Null if
+ * nothing is missing. `epoch` is the state of the network.
  */
 function lackOf(
   { simulation, connectivity }: Watched,
@@ -51,7 +51,7 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** Returns why a request went unanswered, if a replica, leader or quorum it needed was down or unreachable; else null. */
+/** For an unanswered request, says which required replica, leader or quorum was down or unreachable. Null if none was. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -84,7 +84,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
 
 /** A timeout is blamed on queueing if a service's queueing delay exceeded this fraction of the client's wait. */
 const QUEUE_SHARE = 0.1;
-/** How long, in microseconds, a lost message can still cause a stalled connection, a suspected peer or an election. */
+/** How long the effects of a lost message can last, in µs: a stalled connection, a suspected peer or an election. */
 const AFTER_LOSS = 2_000_000;
 
 /** Why a request went unanswered although everything that it needed was reachable. */
@@ -113,8 +113,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if `mishap`, such as a full queue, dropped messages around the time of the request. An election with an
-  // unreachable replica takes precedence as the cause.
+  // True if `mishap`, such as a full queue, dropped messages around the time of the request. False if an election was
+  // running and a replica was unreachable, so that the election gets the blame.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

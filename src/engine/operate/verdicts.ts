@@ -46,7 +46,7 @@ export function verdictOf(incident: Incident): BatteryVerdict {
   return requests > unanswered ? 'kept' : 'untested';
 }
 
-/** The planned test runs that already have an incident report, in the plan's order. */
+/** Pairs each planned failure test with its incident report and verdict. Omits tests with no report yet. */
 export const batteryRunsOf = (
   { cases }: BatteryPlan,
   incidents: readonly (Incident | null | undefined)[],
@@ -79,7 +79,7 @@ export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'bu
 export interface ChecklistAnswer {
   readonly name: (typeof ASKED_OF_RUNS)[number];
   readonly answer: 'yes' | 'no' | 'unknown';
-  /** The test run behind this checklist item's answer. If several runs test the item, it is the worst of them. */
+  /** The test run that this answer is based on: the worst one, if several runs test the checklist item. */
   readonly run: BatteryRun | null;
   /** The value measured for this checklist item. `limit` is its target. */
   readonly value: number | null;
@@ -111,7 +111,10 @@ export function checklistOf(
         one.test === test &&
         (one.incident.requests + one.incident.waiting > 0 || one.verdict !== 'untested'),
     );
-  /** Evaluates one checklist item against `limit`. A run fails if it has no measured value or breaks a guarantee. */
+  /**
+   * Answers a checklist item by comparing the worst run with `limit`. A missing measurement or a broken guarantee makes
+   * the answer "no".
+   */
   const ask = (
     name: ChecklistAnswer['name'],
     runs: readonly BatteryRun[],

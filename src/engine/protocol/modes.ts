@@ -1,4 +1,4 @@
-/** Each mode's protocol and consistency levels. Separate from the protocol code, so that it can load first. */
+/** Each mode's protocol and consistency levels. A separate module, so that it can load before the protocol code. */
 import { DYNAMO_MODES } from './dynamo/modes.ts';
 import { NAKAMOTO_MODES } from './nakamoto/modes.ts';
 import { RAFT_MODES } from './raft/modes.ts';

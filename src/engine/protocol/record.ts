@@ -1,6 +1,6 @@
 /**
- * `ProtocolRecord`, the interface between a protocol and the engine. Outside code never checks a protocol's name, and a
- * protocol sees only its own service's settings.
+ * Defines `ProtocolRecord`, the interface between a protocol and the engine. No other code branches on a protocol's
+ * name, and a protocol sees only its own service's settings.
  */
 import type * as v from 'valibot';
 import type { KindOf } from '../datatypes/record.ts';
@@ -28,7 +28,7 @@ export interface Levels {
   readonly readRepair: 'off' | 'async' | 'blocking';
 }
 
-/** The protocol and levels that a mode selects. Modes are listed in modes.ts. */
+/** The protocol and consistency levels that a mode selects. Modes are listed in modes.ts. */
 export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
   /**
@@ -38,7 +38,7 @@ export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
   readonly numbers: 'none' | 'fixed' | 'chosen';
 }
 
-/** A resolved service, from which a protocol builds its replicas. */
+/** The service configuration that a protocol needs to build its replicas. */
 export interface ProtocolSetup<Settings extends object = object> extends Levels {
   /** The host id of each replica, so that settings can refer to hosts. */
   readonly hosts: readonly string[];
@@ -89,7 +89,7 @@ export interface UpstreamDefault {
   readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
 }
 
-/** The service settings that reproduce a real system's default. `own` holds those that are specific to the protocol. */
+/** Settings that reproduce the real system's defaults. `own` holds those that are specific to the protocol. */
 export interface UpstreamFields extends Partial<Pick<Levels, 'read' | 'write'>> {
   readonly own?: object;
 }
@@ -112,8 +112,8 @@ export interface RunningRecord {
   /** This key's voters in the initial configuration. Used when no replica is up to report the current voters. */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
-   * For each replica, whether it could read and write `key` if it could reach only the replicas in `joined`. If a
-   * protocol omits this function, reads and writes are assumed to need a majority.
+   * Says whether each replica can read and write `key` when only the replicas in `joined` are reachable. If this
+   * function is omitted, both need a majority.
    */
   readonly powers?: (
     setup: ProtocolSetup,
@@ -125,7 +125,7 @@ export interface RunningRecord {
    * tracked.
    */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
-  /** For log-based protocols: true if replicas serve reads locally, so they may be stale. */
+  /** For log-based protocols: true if replicas serve reads locally, which can return stale data. */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
   /** This replica's pending calls to `service`; null unless it is the leader that makes the calls. */
   readonly awaited?: (state: object, service: string, steady: Micros) => AwaitedCalls | null;
@@ -136,11 +136,10 @@ export interface RunningRecord {
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
   /**
-   * The new setup for a replica that already runs this protocol and so keeps its state. Null if its configuration does
-   * not change.
+   * Reconfigures a replica that already runs this protocol, keeping its state. Null if the configuration is unchanged.
    */
   readonly again: Successor | null;
-  /** Builds the setup of a replica that switches from another protocol. `versions` is the data that it held. */
+  /** Builds the new setup for a replica that was running another protocol. `versions` is the replica's data. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
@@ -157,7 +156,7 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** For each engine fix listed in scenario/revisions.ts, a test of whether it changes this service's behaviour. */
+  /** For each engine bug fix in scenario/revisions.ts, a function that says if the fix affects this service. */
   readonly corrected?: Readonly<
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;

@@ -11,9 +11,7 @@ import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/**
- * Limits the listing of what a metric counted: at most this many cases of each kind, and this many operations per case.
- */
+/** Limit for a metric's breakdown: at most this many items of each kind, and this many operations per item. */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -30,10 +28,10 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** The operations involved in this case. Empty if the case concerns only an account's balance. */
+  /** The operations behind this entry of a metric's breakdown. Empty if the entry is just an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
-  /** If this case is an overdraft, the account's balance before the payments that overdrew it. */
+  /** For an overdraft, the account's balance before the payments that overdrew it. */
   readonly before?: number | undefined;
   /** When the payment was applied to the account. Set only for a payment that was applied late. */
   readonly postedAt?: Micros | undefined;
@@ -41,7 +39,7 @@ export interface Case {
 
 export interface CaseGroup {
   readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
-  /** The number of cases in the group. Like `amount`, it covers all of them, even those left out of `listed`. */
+  /** The number of cases in the group, including those left out of `listed`. `amount` includes them too. */
   readonly count: number;
   readonly amount: number;
   /** The cases to list. Those that involve a user's or scripted request come first; the rest follow in time order. */

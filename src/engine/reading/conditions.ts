@@ -4,7 +4,7 @@ export type ReadingValue = number | string | boolean | null;
 export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
 /**
- * Compares a metric with a literal or another metric. A string on the right is a metric's name, unless it is in
+ * Compares a metric with a literal or another metric. A string in `to` names a metric, unless that string is listed in
  * `OUTCOMES`.
  */
 export type Condition =

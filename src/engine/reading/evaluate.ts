@@ -55,7 +55,7 @@ export function otherRun(
   };
 }
 
-/** Simulates the same run under the measurement's `mode` or `strategy`, up to the time of `simulation`. */
+/** Reruns `simulation` up to its current time, with the `mode` or `strategy` that the measurement names. */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -65,7 +65,10 @@ const fromTheStart: OtherRuns = (measurement, simulation) => {
   return other;
 };
 
-/** Evaluates a metric without changing the simulation. Throws if it names a `strategy` that the scenario lacks. */
+/**
+ * Evaluates a metric without changing the simulation. Throws if the metric refers to a preset (`strategy`) that the
+ * scenario lacks.
+ */
 export function evaluate(reading: Operand, simulation: Simulation, under = fromTheStart): Result {
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
@@ -97,7 +100,7 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
 }
 
 /**
- * Some metrics need the run simulated again under another mode or strategy. Returns a function that creates each rerun
+ * Some metrics need the run simulated again under another mode or preset. Returns a function that creates each rerun
  * once and caches it.
  */
 function sharedRuns(readings: readonly Reading[]): OtherRuns {

@@ -51,7 +51,7 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 const finished = (run: Simulation, filter: Filter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/** Returns the stale reads of registers. `by(read)` gives how long the value had been out of date. */
+/** Returns the stale register reads, and a function `by` that gives how long a read's value was out of date. */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
   const reads = selectOperations(run, filter).filter(
@@ -141,8 +141,8 @@ export const OBSERVED: readonly Measure[] = [
 ];
 
 /**
- * Each measure's implementation, evaluated on `run`. `own` is the original run, which differs from `run` when the
- * metric refers to another mode or strategy.
+ * The function that computes each measure on `run`. If a metric asks for another mode or configuration, `run` is that
+ * alternative and `own` is the original run.
  */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;

@@ -8,8 +8,8 @@ import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
 /**
- * A policy rule fired needlessly if the same run without the policy has no failed request within this time of the
- * firing.
+ * A policy rule counts as needless if, without the policy, no request would have failed within this time after the rule
+ * fired.
  */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
@@ -29,7 +29,7 @@ export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   });
 }
 
-/** Keeps the rule changes that the policy decided on, not those due to a crash or mode switch (`seen` is null). */
+/** Keeps only the changes that the policy itself decided. Those caused by a crash or mode switch have `seen: null`. */
 export const decided = (changes: readonly PolicyChange[]): readonly PolicyChange[] =>
   changes.filter(({ seen }) => seen !== null);
 

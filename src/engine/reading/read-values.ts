@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the read in which the client first saw
- * its previous value.
+ * Builds a metric: the maximum of `size(read, since)` over all reads. If the client's previous read returned v, `since`
+ * is the first of its consecutive reads of v.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

@@ -21,7 +21,7 @@ import { matches } from './select.ts';
 import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES, POLICY_VERDICTS } from './types.ts';
 import type { Measure, OtherRun, Parameters, Reading, Readings } from './types.ts';
 
-/** The maximum number of operands of a metric that combines other measurements, e.g. by a sum. */
+/** The most measurements that one metric may combine, e.g. in a sum. */
 export const MEASURES_MAX = 32;
 
 const REASONS: readonly Why[] = [

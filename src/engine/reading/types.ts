@@ -50,7 +50,7 @@ export interface Filter extends ReplicaFilter {
   readonly duplicated?: readonly string[];
   /** Matches sales that a card terminal approved without reaching the issuer. */
   readonly offline?: boolean;
-  /** Matches operations sent to a host on a partition side without a majority of all hosts. */
+  /** Matches operations sent to a host in a minority partition, one that lacks a majority of all hosts. */
   readonly minority?: boolean;
   /** Matches every attempt of each request that the client retried because its first attempt got no answer. */
   readonly retried?: boolean;
@@ -126,8 +126,8 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
   /**
-   * Counts an adaptive policy's mistakes: acting without need, acting late, or missing an outage (`blind`). The
-   * baseline is the same run under `strategy`, which has no policy.
+   * Counts an adaptive policy's mistakes of one kind: acting needlessly, acting late, or missing an outage (`blind`).
+   * They are judged against a run under `strategy`, which has no policy.
    */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
@@ -145,10 +145,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
 
 export type Measure = keyof Parameters;
 
-/**
- * If a field is set, the metric is measured on a rerun with that strategy or mode, using the same seed and
- * interventions.
- */
+/** Measures a metric on a rerun with another mode or settings preset, but the same seed and interventions. */
 export interface OtherRun {
   readonly strategy?: string;
   readonly mode?: Mode;
@@ -163,7 +160,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** Only for `times`: also multiply by the `price` of the metric with this name. */
+      /** With `op: 'times'`, names a metric whose `price` is multiplied in as well. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

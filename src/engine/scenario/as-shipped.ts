@@ -23,7 +23,7 @@ export const UPSTREAM_DEFAULTS = Object.values(PROTOCOLS).flatMap(
   ({ originals }): readonly NamedUpstreamDefault[] => originals,
 );
 
-/** The setting paths of these fields, relative to the service. */
+/** Lists the paths, relative to the service, of the settings that are given. */
 const pathsOf = (
   protocol: string,
   { read, write, own = {} }: UpstreamFields,
@@ -38,7 +38,7 @@ const explicitPaths = (settings: ServiceSettings): readonly string[] =>
     pathsOf(name, { ...settings, own: protocolSettingsOf(settings, name) }),
   );
 
-/** The modes that a run needs defaults for: `mode` itself, plus one mode per other protocol in case the run switches. */
+/** The modes that a run needs defaults for: `mode`, and one mode of each other protocol that it might switch to. */
 function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>
     mode in modes ? [] : Object.keys(modes).slice(0, 1),

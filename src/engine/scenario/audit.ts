@@ -1,4 +1,4 @@
-/** Tracks bank balances from the latest state that any replica has applied, so it works even without a leader. */
+/** Tracks bank balances. It reads each bank's most up-to-date replica, so it works without a leader. */
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
 import type { Key, Micros } from '../model.ts';
@@ -13,7 +13,10 @@ export class Audit implements Observer {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly accounts: readonly (readonly Key[])[];
-  /** For each service, the state of the replica that has applied the most log entries. Kept even if it crashes. */
+  /**
+   * For each service, the state of the replica that has applied the most log entries, even if that replica has since
+   * crashed.
+   */
   private readonly furthest: (LedgerReplica & {
     readonly branch: number;
     readonly index: number;

@@ -35,7 +35,7 @@ export interface AccountBook {
   /** The account's initial balance, in rupees. */
   readonly first: number;
   readonly balance: number;
-  /** How each payment was posted to the account, by the client's operation id. */
+  /** Each payment's status in this account's ledger, keyed by the client's operation id. */
   readonly booked: ReadonlyMap<OperationId, Booked>;
   /** True if the payment `id`, which is not in the ledger yet, may still be recorded there. */
   readonly mayCome: (id: OperationId) => boolean;
@@ -120,8 +120,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // Card payments and bank transfers are retried, so they can always still reach the ledger. A wallet payment can
-      // reach it only if some replica still has the payment.
+      // True if a payment may yet reach the ledger. Card payments and bank transfers may, because they are retried; a
+      // wallet payment may only if some replica still has it.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

@@ -1,4 +1,4 @@
-/** Routes service-to-service calls: first to the callee's replica on the same host, then by distance. */
+/** Routes calls between services. A call prefers the callee's replica on the caller's host, then the nearest ones. */
 import { callsBy } from '../kernel/calls.ts';
 import type { CallsFor } from '../kernel/calls.ts';
 import { expected } from '../kernel/delay.ts';

@@ -60,9 +60,7 @@ export interface SimulationOptions {
     replicas: () => readonly ReplicaView[],
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly Observer[];
-  /**
-   * Overrides the scenario's duration. If no fault heals, convergence is measured over the last 10 s before this time.
-   */
+  /** Overrides the scenario's duration. If no fault is healed, measuring convergence starts 10 s before this time. */
   readonly end?: Micros;
   /** False disables the measures and the event log, to benchmark their cost. */
   readonly measured?: boolean;

@@ -18,7 +18,7 @@ export function walletCount({ size, keys }: Pick<Crowd, 'size' | 'keys'>): numbe
   return size === 0 ? 0 : (keys ?? Math.ceil(size / 2));
 }
 
-/** Zipf weights: rank r gets a weight proportional to 1 / r^skew, and at least 1. */
+/** Zipf weights: the weight of rank r is proportional to 1 / r^skew. No weight is below 1. */
 export function zipfWeights(count: number, skew: number): number[] {
   return Array.from({ length: count }, (_, index) =>
     Math.max(1, Math.round(WEIGHT_FIRST / power(index + 1, skew))),

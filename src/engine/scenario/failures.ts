@@ -31,7 +31,7 @@ export interface GeneratedFailure {
 /** The delay that a slow replica adds to each message. A slow disk adds twice this to each sync. */
 export const SLOW_BY: Micros = 50_000;
 
-/** Groups sites, in order, into data centres: one per region if the hosts span several regions, else one per site. */
+/** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function placesIn({ sites, hosts }: Scenario): Place[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   const byRegion = new Set(used.map(({ region }) => region)).size > 1;
@@ -78,7 +78,7 @@ export function apart(
   ];
 }
 
-/** Slows a replica: delays its link if it has exactly one, shared with no other host; otherwise delays its disk. */
+/** Slows a replica. If it is alone at a site with a single link, delays that link; otherwise delays its disk. */
 export function slowReplica(
   { hosts, fibres }: Scenario,
   host: string,

@@ -46,9 +46,7 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/**
- * Rejects cycles among a payment's stages, since a payment could loop forever: repeating a call gives the same result.
- */
+/** Rejects a cycle among a payment's stages. It could loop forever, since repeating a call gives the same result. */
 function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
   const visit = (name: string, before: readonly string[]): ValidationFailure | null => {

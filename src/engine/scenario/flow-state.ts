@@ -13,7 +13,7 @@ import type { Simulation } from './simulation.ts';
 import { kindsOf } from './built-in-kinds.ts';
 
 export interface CallEffect {
-  /** What the called service did, even if its reply was lost. `unknown`: all its replicas are down. */
+  /** What the called service did, even if its reply was lost. `unknown` if all its replicas are down. */
   readonly effect: 'done' | 'held' | 'queued' | 'refused' | 'undone' | 'none' | 'unknown';
   /** How many times retries repeated the call's effect, which happens only if the callee is not idempotent. */
   readonly repeats?: number;
@@ -31,7 +31,7 @@ function inLedger(content: Content, call: OperationId): CallEffect {
   return { effect: entries.some(({ id }) => id === call) ? 'done' : 'none' };
 }
 
-/** The effect of a call on a bank account or a clearing centre. */
+/** What a bank account or a clearing centre did with one of a payment's calls. */
 function inAccount(content: Content, call: OperationId): CallEffect {
   const { fate = 'none', repeats } =
     accountOf(content).postings?.find(({ id }) => id === call) ?? {};
@@ -50,7 +50,7 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
     return bySlot.get(slot)!;
   };
   const byKey = new Map<string, Content>();
-  /** The content that the running replicas will converge on for this key; null if all are down. */
+  /** The value that the running replicas will converge on for this key; null if all are down. */
   const newest = (service: string, key: Key): Content | null => {
     const running = replicas.filter((one) => ids[one.service] === service && one.state);
     const up = onSurvivingBranch(running);

@@ -20,9 +20,9 @@ export interface TrailCall
   readonly amount: number;
   /** True if the key that this call acts on holds an amount of money. */
   readonly isMoney: boolean;
-  /** True if the payment stopped waiting for this call's reply and never followed up on the call. */
+  /** True if the payment stopped waiting for this call's reply and never undid or committed the call. */
   readonly isAbandoned: boolean;
-  /** Time of the next retry; null if the caller is not waiting for this call. */
+  /** Time of the next retry; null if the payment is not waiting for this call's reply. */
   readonly retryAt: Micros | null;
 }
 
@@ -172,7 +172,7 @@ function inFlightOf(
   return sum;
 }
 
-/** Builds a snapshot of the multi-step payments that `service` coordinates or is called by. */
+/** Builds a snapshot of the multi-step payments that involve `service`, as coordinator or as participant. */
 export function flowsSeen(simulation: Simulation, flows: Flows, service: string): FlowsSeen {
   const { scenario, history, replicas, now } = simulation;
   const read = flowStateOf(simulation);

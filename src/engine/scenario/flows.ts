@@ -22,7 +22,10 @@ export interface Flows {
   readonly way: (operation: OperationId) => readonly ServiceCallHop[];
   /** What the client has learned about a pending operation; undefined if it was never pending. */
   readonly inquiry: (operation: OperationId) => Inquiry | undefined;
-  /** The pending calls from the newest leader of `caller` to `callee`; null if there is no leader. */
+  /**
+   * The calls that service `caller` has pending with `callee`, as its newest leader sees them. Null if it has no
+   * leader.
+   */
   readonly awaited: (caller: string, callee: string) => AwaitedCalls | null;
   /** The clients that sent a status check in the last second, listed once per check. */
   readonly checking: () => readonly ClientId[];

@@ -166,7 +166,7 @@ function misfit(what: SetWhat, value: number): string | null {
         : 'µs';
 }
 
-/** Checks that the service exists and can switch mode, which it cannot if its data needs a replicated log. */
+/** Checks that the service exists and can switch mode. A service whose data needs a replicated log cannot switch. */
 function checkSwitch(
   { services }: Scenario,
   { service: id, mode }: Extract<Intervention, { kind: 'switch' }>,

@@ -17,7 +17,7 @@ export interface InvariantResult {
   readonly breaches: number;
 }
 
-/** Returns the sum of the registers' overdrafts, taking for each the lowest negative balance that any client saw. */
+/** Returns the total overdraft of all registers, using the lowest balance that any client saw in each. */
 function registersBelowZero({ history, scenario }: Simulation): number {
   const lowest = new Map<string, number>();
   for (const { service, op, data, seen } of history) {
@@ -37,7 +37,7 @@ export function invariantsOf(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // `measures.belowZero` already includes the overdrafts that `audit` found, so the audit's count is only a fallback.
+  // `measures.belowZero` already includes the overdrafts in `audit.belowZero`, so use only one of the two.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     breaches(

@@ -21,7 +21,7 @@ export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): bool
 const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
   mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
 
-/** True if the key is checked as a register: it is neither a CRDT nor a type that stores each operation's result. */
+/** True if the key is checked as a register. CRDTs and data types that deduplicate their own operations are not. */
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
 
@@ -74,7 +74,7 @@ export function checkChange(
   return refused('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
 }
 
-/** Returns the name of the key or service that does not support the intervention, or null if it is valid. */
+/** Returns the key or service that does not support the intervention, or null if the intervention is supported. */
 export function refusedBy(
   { clients, services }: Pick<Scenario, 'clients' | 'services'>,
   asked: Intervention,

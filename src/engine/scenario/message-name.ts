@@ -42,7 +42,7 @@ export function kindOfMessage(
   };
 }
 
-/** Builds a message's full `MessageName`, including its index among the identical messages in `all`. */
+/** Builds the `MessageName` that identifies a message. Look-alike messages in `all` are told apart by index. */
 export function nameOfMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
   message: InFlightMessage,

@@ -10,7 +10,7 @@ import type { UnknownFields } from '../validation/spelling.ts';
 const SHARES_MERGE_SINCE = 5;
 
 type Fields = UnknownFields;
-/** Maps each key group's setting path to its `kind` (data type) and `join` (conflict resolution). */
+/** The `kind` (data type) and `join` (conflict resolution) of each group of keys, by its settings path. */
 type Groups = ReadonlyMap<string, Fields>;
 
 /** Migrates an unvalidated run. Returns the same object if it needs no migration. */
@@ -55,8 +55,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends `join` settings so that each key group resolves conflicts as it did before the scenario was migrated. `was`
- * and `is` are the key groups before and after the migration.
+ * Appends `join` (conflict resolution) settings so that a migrated scenario behaves as before. `was` and `is` are its
+ * per-key settings before and after the migration.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

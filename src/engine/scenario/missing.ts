@@ -14,8 +14,8 @@ type Join = NonNullable<Kind['join']>;
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
 /**
- * For each CRDT key, counts the acknowledged updates missing from the replicas. `combine` derives that count from the
- * replicas' contents.
+ * For each CRDT key, counts the acknowledged updates that the replicas lack. `combine` decides how: by the worst
+ * replica, for example, or after merging them all.
  */
 function lacking(
   simulation: RunSource,
@@ -50,7 +50,10 @@ function lacking(
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-/** Counts missing acknowledged CRDT updates. Each key is counted on the replica that lacks the most. */
+/**
+ * Counts the acknowledged CRDT updates missing from replicas. For each key, only the replica that misses the most is
+ * counted.
+ */
 export const missingIn = (simulation: RunSource): number =>
   sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 
@@ -79,7 +82,7 @@ export const measuresIn = (
     Object.keys(services[part.service]!.initial).some(
       (key) => kindOf(key).join ?? kindOf(key).told,
     );
-  // `measures.unlike` is defined only if the scenario has CRDT keys, so it serves to detect them.
+  // True if the scenario has CRDT keys, because only then is `measures.unlike` defined.
   const merges = measures.unlike !== undefined;
   return {
     ...measures,

@@ -27,7 +27,7 @@ export interface DelayRange {
 
 export interface ModelCard {
   readonly services: readonly ServiceModel[];
-  /** The range of one-way delays between sites that have a host, by the shortest route. */
+  /** The range of one-way delays over all pairs of sites that have hosts, using the shortest routes. */
   readonly pairs: DelayRange | null;
   readonly cables: DelayRange | null;
   readonly access: DelayRange | null;

@@ -1,4 +1,4 @@
-/** Tracks where all the money is, by reconciling the banks' account entries with the payment switch's records. */
+/** Tracks where all the money is, by reconciling the banks' account entries with the payment coordinator's records. */
 import { KINDS } from '../datatypes/index.ts';
 import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
 import type { Posting } from '../datatypes/account/record.ts';
@@ -38,7 +38,7 @@ export interface Posted {
   /** True if the payer's account was debited, or the amount is on hold. */
   readonly taken: boolean;
   readonly given: boolean;
-  /** True if the debit was refunded. `cancelled` is true if the payee's bank undid or refused the credit. */
+  /** `returned`: the payer's debit was refunded. `cancelled`: the payee's bank undid or refused the credit. */
   readonly returned: boolean;
   readonly cancelled: boolean;
   /** In two-phase commit, the banks that have prepared and are waiting for the decision. */
@@ -59,7 +59,7 @@ export interface Money {
   readonly onTheWay: number;
   /** Rupees debited by payments that credit no account in the scenario, such as card sales to shops. */
   readonly paidOut: number;
-  /** Rupees created since the start; negative if money was lost. */
+  /** Net change in the total amount of money since the start, in rupees. Negative if money was lost. */
   readonly made: number;
   readonly spentCredits: readonly SpentCredit[];
   readonly posted: (payment: OperationId) => Posted;
@@ -86,8 +86,8 @@ function furthestReplica(
 }
 
 /**
- * Returns the leader, unless another running replica has applied more of the log. Never returns a follower, which might
- * be behind a crashed replica.
+ * Returns the leader, provided that no running replica has applied more of the log. Never falls back to a follower,
+ * which might be behind a crashed replica.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
@@ -103,7 +103,7 @@ function upToDateLeader(
 const counts = (take: Posting | undefined): boolean =>
   take?.fate === 'done' || take?.fate === 'held';
 
-/** True if a debit was applied and then refunded. An amount of 0 means that the undo came first and nothing was taken. */
+/** True if a debit was applied and then refunded. If the refund arrived first, nothing was debited and `amount` is 0. */
 const isReturned = (take: Posting | undefined): boolean =>
   take?.fate === 'undone' && take.amount !== 0;
 
@@ -119,7 +119,7 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // True if the payment sends money out of the system: none of its steps credits an account in the scenario.
+      // True if this kind of payment takes money out of the scenario, because no step credits one of its accounts.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);
@@ -144,8 +144,8 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
   );
 
 /**
- * Totals the money in all banks. `bankerOf` picks which replica of a bank to read; `callerOf` does the same for a
- * payment service.
+ * Totals the money in all banks. `bankerOf` picks the replica to read for each bank, and `callerOf` for each payment
+ * service.
  */
 export function moneyBy(
   scenario: Scenario,

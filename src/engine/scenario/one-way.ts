@@ -1,6 +1,6 @@
 import type { NamedCut, Scenario } from './types.ts';
 
-/** The `block` intervention for a one-way named cut: it drops messages from the first group to all other hosts. */
+/** Builds the intervention for a one-way partition. It blocks messages from the first side's hosts to all others. */
 export function oneWayCutBlock({ hosts }: Pick<Scenario, 'hosts'>, { groups }: NamedCut) {
   const unheard = groups[0]?.hosts ?? [];
   const pairs = unheard.flatMap((from) =>

@@ -5,7 +5,7 @@ import type { Scenario } from './types.ts';
 /** Finds a service's payee keys: the exact match for `payee` if there is one, or else all keys with that prefix. */
 export type PayeesNamed = (service: string, payee: Key) => readonly Key[];
 
-/** Returns a cached payee lookup, since many clients name the same few payees. */
+/** Returns a function that looks up payees. It caches results, since many clients share a few payees. */
 export function payeesIn({ services }: Scenario): PayeesNamed {
   const known = new Map<string, readonly Key[]>();
   const once = (name: string, find: () => readonly Key[]): readonly Key[] =>

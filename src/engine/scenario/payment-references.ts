@@ -13,8 +13,8 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // Find a payer whose account has an unsuitable data type. The type must remember operation results (`told`) and
-  // support every action that the payment calls.
+  // Find a payer whose account has an unsuitable data type. The type must store operation results (`told`) and support
+  // every action that the payment calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);

@@ -28,8 +28,8 @@ export interface PaymentTally {
   /** The last time that a bank's reply resolved a pending payment; 0 if that never happened. */
   readonly lastKnownAt: Micros;
   /**
-   * Counts the payments that do not involve the failing `bank`, starting at that bank's first timeout. Null if no bank
-   * has timed out.
+   * Counts the payments that do not involve the failing `bank`, made since its first timeout. Null if no bank has timed
+   * out.
    */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })
@@ -79,7 +79,7 @@ export interface BankView {
   readonly account: Key;
   /** How many calls from the payment switch (the service that coordinates transfers) this bank has not answered yet. */
   readonly calls: number;
-  /** The payment router's circuit breaker state for calls to this bank. Null if it has no breaker or no leader. */
+  /** State of the payment router's circuit breaker for this bank. Null if the router has no breaker or no leader. */
   readonly breaker: AwaitedCalls['breaker'] | null;
 }
 
@@ -87,7 +87,10 @@ export interface PaymentsView {
   readonly money: Omit<Money, 'posted' | 'change'> | null;
   readonly tally: PaymentTally;
   readonly banks: readonly BankView[];
-  /** By replica: the number shown on the map (a bank's balance, or the payment switch's unfinished payments), if any. */
+  /**
+   * The number that the map shows for each replica, or null: a bank's balance, or the payment router's count of
+   * unfinished payments.
+   */
   readonly signs: readonly (number | null)[];
   /** The last payment of each user-driven client that has made one, by client id. */
   readonly phones: Readonly<Record<string, TrackedPayment>>;

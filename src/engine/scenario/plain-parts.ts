@@ -28,7 +28,10 @@ interface PartsOf<P extends RunningRecord> {
   readonly kindsOf: (service: ServiceSettings) => KindOf;
 }
 
-/** The full engine, which adds mode switches, retransmission and interventions on single messages. */
+/**
+ * The engine's full set of components. Unlike the Raft-only set, it supports mode switches, retransmission and
+ * interventions on single messages.
+ */
 export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly refusedBy: typeof refusedBy;
   readonly missed: (world: World) => MissedWrites;

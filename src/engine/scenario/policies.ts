@@ -67,7 +67,10 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
 export const fitsPolicy = (service: ServiceSettings, mode: Mode): boolean =>
   activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
-/** Checks that each active policy rule of `service` can work in `mode`. The two paths are for the error message. */
+/**
+ * Checks that each active policy rule of `service` can work in `mode`. `path` and `modePath` locate the service and its
+ * mode in the error message.
+ */
 export function checkPolicyMode(
   service: ServiceSettings,
   path: string,

@@ -1,4 +1,4 @@
-/** Decides whether a run still guarantees an invariant, given its modes, strategy and settings. */
+/** Decides whether a run still guarantees an invariant under its consistency modes and settings. */
 import { undoesCredit } from '../datatypes/flow/table.ts';
 import { KINDS } from '../datatypes/index.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
@@ -120,7 +120,7 @@ export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Play
   const ids = Object.keys(scenario.services);
   const strategy = String(strategyOf(run));
   const isVoid = !SURVIVE_ROLLBACK.has(name) && wasTakenOver(played);
-  // A takeover forced by the user voids the guarantee; one scripted in the scenario does not.
+  // A forced failover voids the guarantee if the user triggered it, but not if the scenario scripted it.
   if (isVoid && run.interventions.some(({ kind, at }) => kind === 'takeover' && at <= played.now))
     return false;
   const byStrategy = strategyOf(run) !== null && promisedIn.includes(strategy);

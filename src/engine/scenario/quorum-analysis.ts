@@ -25,8 +25,8 @@ export interface LevelRequirement {
 }
 
 /**
- * One replica of a key. `write` and `read` say whether it is in each quorum, for the pair of quorums that overlap
- * least.
+ * One replica of a key, and whether it is in the write quorum and in the read quorum. The two quorums are chosen to
+ * overlap as little as possible.
  */
 export interface QuorumReplica {
   readonly host: string;
@@ -35,7 +35,7 @@ export interface QuorumReplica {
   readonly read: boolean;
 }
 
-/** A group of hosts on one side of a partition that can all serve the same operations. */
+/** Hosts that are on the same side of a partition and can serve the same operations. */
 export interface HostGroupAbility {
   readonly hosts: readonly string[];
   readonly powers: ReadWriteAbility;
@@ -44,8 +44,8 @@ export interface HostGroupAbility {
 export interface SideAbility {
   readonly name: string;
   /**
-   * Number of replicas on this side of the partition that store the key. `standIns` is the number of other hosts on
-   * this side that a sloppy quorum can use in their place.
+   * `copies` counts the key's replicas on this side of the partition. `standIns` counts the side's other hosts, which a
+   * sloppy quorum can use in place of unreachable replicas.
    */
   readonly copies: number;
   readonly standIns: number;
@@ -60,7 +60,7 @@ export interface CutAbility {
 
 export interface ReplicationFactor {
   readonly count: number;
-  /** The maximum replication factor: the number of hosts, or the smallest region's if the factor is per region. */
+  /** The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count. */
   readonly most: number;
   readonly where: 'anywhere' | 'every-region';
 }
@@ -125,7 +125,7 @@ function replicationFactorOf(config: DynamoConfig): ReplicationFactor {
   return { count: perRegion, most: Math.min(...machines.values()), where: 'every-region' };
 }
 
-/** Finds the pair of regions whose write and read quorums overlap least. */
+/** Finds the write quorum and read quorum that overlap least, trying each region for the writer and for the reader. */
 function leastSharing(config: DynamoConfig, { owners }: PreferenceList) {
   const region = regionOf(config);
   const regions = [...new Set(config.members.map(region))];

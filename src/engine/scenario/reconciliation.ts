@@ -1,4 +1,4 @@
-/** Finds the payments whose reply disagrees with the account balances, and by how much. */
+/** Finds payments for which what the client was told disagrees with the accounts, and the amounts involved. */
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -31,7 +31,10 @@ export interface Conflict {
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
-  /** This conflict's share of the difference between the acknowledged payments and the total actually debited. */
+  /**
+   * How many rupees this conflict adds to the gap between acknowledged payments and actual debits (excluding
+   * overdrafts).
+   */
   readonly rupees: number;
   /** For an overdraft (kind `below-zero`): the balance before the payments that caused it. */
   readonly from?: number;
@@ -43,11 +46,11 @@ export interface Reconciliation {
   readonly conflicts: readonly Conflict[];
   /** Total of the acknowledged payments, in rupees. */
   readonly told: number;
-  /** The part of the total debits, in rupees, that the accounts' balances covered, i.e. excluding overdrafts. */
+  /** Total debits in rupees, excluding any amount by which an account was overdrawn. */
   readonly covered: number;
 }
 
-/** A payment accepted this shortly before a batch may wait for the next batch without counting as late. */
+/** Grace period for batched payments: a payment is late if it waits longer than the batch interval plus this. */
 const BATCH_GRACE: Micros = 1_000_000;
 
 export function paymentAmountOf({ op }: OperationRecord): number {

@@ -146,7 +146,7 @@ function resolveMessage(
   };
 }
 
-/** Resolves a client's `move` to the run-wide index (`Slot`) of its new replica. */
+/** Resolves the names in a `move` intervention to indexes: the client, and its new replica and site. */
 function resolveMove(
   scenario: Scenario,
   { at, client: id, host }: Extract<Intervention, { kind: 'move' }>,
@@ -159,7 +159,7 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home } = scenario.clients[client]!;
-      // A client that moves back to its original host also returns to its own original site, not the host's site.
+      // A client that moves back to its original host returns to its own original site, not to the host's site.
       const place = position(scenario.sites, host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

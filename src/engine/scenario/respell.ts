@@ -19,7 +19,7 @@ import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
-/** For each field that refers to an id, a function that maps the id as typed to the spelling in its declaration. */
+/** By field name, a function that corrects a hand-typed id in that field to the id's declared spelling. */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
 
 const idsOf = (list: unknown): string[] =>
@@ -57,8 +57,8 @@ function referencesOf(scenario: UnknownFields): References {
 }
 
 /**
- * Respells each id reference in `data` to match its declaration, e.g. in letter case. `field` is the property that
- * holds `data`.
+ * Corrects each id reference in `data` to the id's declared spelling, such as its letter case. `field` is the name of
+ * the property that holds `data`.
  */
 function withReferences(data: unknown, references: References, field = ''): unknown {
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;

@@ -47,7 +47,7 @@ const merging = (played: Played): readonly ResolvedService[] =>
     (service) => !logged(played).includes(service) && mergesAny(service.settings),
   );
 
-/** Some data types limit how many entries a key can hold. Every such limit is at least this large. */
+/** A key of any data type can hold at least this many entries before it reaches a size limit. */
 const GUARANTEED_ENTRIES = 500;
 
 /** True if the run may make enough changes to fill a key to its size limit. Each typed character is one change. */
@@ -79,9 +79,12 @@ const DIFFERENCES = {
   'moved-phones': { since: 2, meets: ({ acts }) => acts.some(({ kind }) => kind === 'move') },
   /** Since revision 3, a coordinator that queries only some replicas picks those with the lowest measured RTT. */
   'nearest-copies': { since: 3, meets: corrected('nearest-copies') },
-  /** Since revision 3, stored hints never expire; the hint window only stops new hints for a long-absent replica. */
+  /**
+   * Since revision 3, stored hints never expire. No new hints are stored for a replica that has been down longer than
+   * the hint window.
+   */
   'kept-notes': { since: 3, meets: corrected('kept-notes') },
-  /** Since revision 3, read repair is blocking in the modes that specify it, unless the service overrides that. */
+  /** Since revision 3, some modes default to blocking read repair. A service can override that default. */
   'repair-first': {
     since: 3,
     meets: ({ services }) =>
@@ -108,7 +111,10 @@ const DIFFERENCES = {
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /** Since revision 4, Dynamo with `asShipped` delivers hints on a timer, rather than as soon as their owner is back. */
+  /**
+   * Since engine revision 4, Dynamo with real-world defaults delivers hints on a timer, not as soon as their target is
+   * back.
+   */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
   /** Since revision 3, a Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
@@ -122,7 +128,10 @@ const DIFFERENCES = {
     since: 5,
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
-  /** Since revision 5, exceeding a replica's spending or stock limit counts as `failed`, even for a negative `add`. */
+  /**
+   * Since revision 5, a request over a replica's spending or stock limit is `failed`. This includes an `add` of a
+   * negative amount.
+   */
   'limits-fail': {
     since: 5,
     meets: hasKeys(

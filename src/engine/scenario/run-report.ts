@@ -36,7 +36,7 @@ export function domainOfRun({
     };
   };
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
-    // A double booking is two changes based on the same version. Check only registers, since CRDTs allow this.
+    // A double booking is two changes based on the same version. CRDTs allow that, so check only registers.
     doubleBooking: where(isRegisterAt),
     // Check overselling only on keys that hold their own balance (registers and CRDTs). Keys for multi-step payments
     // and orders spend a balance that another service holds.
@@ -48,7 +48,7 @@ export interface RunSnapshot {
   readonly now: Micros;
   readonly scenario: Scenario;
   mode(service: string): Mode;
-  /** By link: where along it the cut is, or negative if it is intact. */
+  /** For each link, the position of its cut, or a negative number if the link is intact. */
   readonly cuts: readonly number[];
   readonly faults: Pick<Faults, 'blocked' | 'held' | 'fibres' | 'hosts'>;
   readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
@@ -70,7 +70,7 @@ const isQuick = ({ faults: { fibres, hosts } }: RunSnapshot): boolean =>
   Object.keys(fibres).length === 0 &&
   Object.values(hosts).every(({ diskExtra }) => diskExtra === 0);
 
-/** Reports whether convergence is due, whether the replicas have converged, and which writes were lost. */
+/** Reports whether the replicas should have converged by now, whether they have, and which writes were lost. */
 export function convergenceStatusOf(
   snapshot: RunSnapshot,
   {

@@ -308,7 +308,7 @@ export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | 
   return named.ok ? null : named.problem;
 }
 
-/** Validates a scenario but not its `strategies`, which no longer matter once one has been applied. */
+/** Validates a scenario, but not its `strategies` (settings presets). Use it once a preset has been applied. */
 export function parseChosen(data: unknown): Parsed<Scenario> {
   const shape = parseShape(scenarioSchema, data);
   if (!shape.ok) return shape;
@@ -335,7 +335,7 @@ export function unfinishedScenario(data: unknown): Scenario | null {
   return isBuilt ? (value as Scenario) : null;
 }
 
-/** Validates a run given as plain data. A built-in scenario name is checked only when it is resolved. */
+/** Validates a run given as plain data. Does not check that a named built-in scenario exists. */
 export function parseRun(data: unknown): Parsed<Run> {
   // Validate an inline scenario separately, since the schema's union type would hide its specific errors.
   const own = (data as { readonly scenario?: unknown } | null | undefined)?.scenario;

@@ -13,6 +13,6 @@ export function serialLevelIn(
   return modePreset(mode).agreesBy === 'versions' && isSerial(write) ? write : null;
 }
 
-/** True if the service may use Paxos, which is incompatible with CRDTs and staleness bounds. */
+/** True if the service can use Paxos (the SERIAL levels): it has neither CRDTs nor staleness bounds. */
 export const allowsSerial = (service: ServiceSettings): boolean =>
   !mergesAny(service) && service.dynamo?.age !== true && service.dynamo?.darkAfter === undefined;

@@ -9,7 +9,7 @@ export interface SetTarget {
   readonly id: string;
 }
 
-/** Share links can store only integers, so a link-loss probability is multiplied by this number when it is encoded. */
+/** Scale factor for encoding a loss probability in a share link, which can store only integers. */
 export const SHARES = 1_000_000;
 
 const RATE = 'waitingRoom.rate';

@@ -1,4 +1,6 @@
-/** Resolves a run's scenario: applies its strategy, then its mode, then its settings, and validates the result. */
+/**
+ * Builds and validates a run's scenario by applying its settings preset (`strategy`), mode and settings, in that order.
+ */
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed } from '../validation/problem.ts';
 import { microsOf } from '../validation/time-text.ts';
@@ -40,15 +42,15 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** The run's explicit settings that take priority over the real systems' defaults (`asShipped`). */
+/** The settings that the run sets explicitly, and that therefore override the real systems' defaults (`asShipped`). */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];
 }
 
 /**
- * Returns the run's scenario with the run's strategy (a named preset of settings), mode and own settings applied. If
- * `bare` is true, a built-in scenario's protocol options are removed first.
+ * Builds the run's scenario by applying its strategy (a named preset), its mode and its settings. If `bare` is true, a
+ * built-in scenario's protocol options are removed first.
  */
 function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
   const base = baseOf(run);
@@ -93,7 +95,7 @@ export function withPlainTimes(run: Run): Run {
   return { ...run, settings };
 }
 
-/** The index of the entry in `run.settings` that makes the scenario invalid, or null if it is valid with them all. */
+/** The index of the entry in `run.settings` that makes the scenario invalid. Null if the scenario is valid. */
 export function unfitSetting(run: Run): number | null {
   const fits = (count: number): boolean =>
     writtenScenario({ ...run, settings: run.settings.slice(0, count) }).ok;

@@ -37,7 +37,7 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** The compass direction of these hosts relative to all the others, preferring `claimed`; null if there is none. */
+/** The compass direction in which `hosts` lie from all other hosts, or null. Tries the direction `claimed` first. */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],
@@ -77,7 +77,7 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   return [...members.values()].map((hosts) => ({ name: nameOf(scenario, hosts), hosts }));
 }
 
-/** Returns the client-only sites where `cut` leaves a client unable to reach its host. */
+/** Returns the sites with no host of their own where `cut` leaves a client unable to reach its host. */
 export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
   const component = componentsOf(scenario, new Set(cut));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));

@@ -74,7 +74,7 @@ export interface HostFault {
   readonly diskExtra: Micros;
 }
 
-/** The state of the queues in which requests wait, or are refused, before a replica processes them. */
+/** The state of request queueing: which requests are waiting, refused or being retried. */
 export interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
@@ -142,8 +142,8 @@ export interface Simulation {
   /** For a mergeable key: true if merging `other` into `content` would change the visible value. */
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
   /**
-   * Whether each replica would serve a read of `key` now, indexed by run-wide replica number. An entry is null if the
-   * replica would refuse; otherwise it holds the read's staleness bound, if any.
+   * How each replica would answer a read of `key` now, including any staleness bound, or null if it would refuse.
+   * Indexed by run-wide replica number.
    */
   looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** The newest value that this replica stores as a hint for another replica. */
@@ -156,7 +156,7 @@ export interface Simulation {
   keepers(service: string, key: Key): readonly string[];
   /** The voter groups for `key`, as known to the hosts in `among`. A decision needs a majority of each group. */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
-  /** Whether each host in `joined` could read and write if those hosts could reach only each other. Null under Raft. */
+  /** Whether each host in `joined` could read and write if those hosts were cut off from all others. Null under Raft. */
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
   /** The replica's internal state for display, or undefined while it is down. */
   inside(slot: number): ReplicaInspection | undefined;

@@ -5,7 +5,7 @@ import type { Parsed, Problem } from '../validation/problem.ts';
 import { assign, valueAt } from './assign.ts';
 import type { Run, Scenario, Setting, TimelineEntry } from './types.ts';
 
-/** Path of the run setting that selects a strategy. Not a scenario field. */
+/** Path of the run setting that selects a strategy (a named preset of settings). It is not a field of the scenario. */
 export const STRATEGY = 'strategy';
 
 const NONE: readonly Setting[] = [];
@@ -13,7 +13,10 @@ const NONE: readonly Setting[] = [];
 export const strategyOf = ({ settings }: Pick<Run, 'settings'>): Setting['value'] | null =>
   settings.findLast(({ path }) => path === STRATEGY)?.value ?? null;
 
-/** Settings of the selected strategy. They apply before the run's mode and other settings. */
+/**
+ * Returns the settings of the run's strategy (a named preset in the scenario). They are applied before the run's mode
+ * and its other settings.
+ */
 export function settingsOfStrategy(
   { strategies = {} }: Scenario,
   run: Run,
@@ -56,8 +59,8 @@ function withoutStrategies(scenario: Scenario): Scenario {
 }
 
 /**
- * Reports the first setting of any strategy that would make the scenario invalid, so that the error shows before a user
- * selects that strategy.
+ * Validates the scenario under each of its settings presets (`strategies`), so that an error shows before a user
+ * selects the faulty preset.
  */
 export function checkStrategies(
   scenario: Scenario,
@@ -66,8 +69,8 @@ export function checkStrategies(
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
     /**
-     * Returns the validation problem that results from applying the strategy's first `count` settings, or null. The
-     * result's `in` says whether a setting's path or its value is at fault.
+     * Applies the first `count` of these settings and returns the validation problem, or null. The field `in` says
+     * whether a setting's path or its value is at fault.
      */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
       const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
@@ -82,7 +85,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // A later setting can make an earlier one valid, so report the last setting that turned a valid list invalid.
+    // Blame the setting that follows the longest valid prefix of the list, because a later setting may fix an earlier
+    // error.
     const at = settings.findLastIndex((_, before) => !wrongWith(before));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }

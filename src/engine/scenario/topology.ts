@@ -57,7 +57,7 @@ function mergingIn(
   };
 }
 
-/** Random values that are fixed per run and service (`ProtocolSetup.draw`). */
+/** Returns a service's source of random numbers. Each purpose (`what`) gets one fixed value for the whole run. */
 export const drawsOf = (seed: number, service: number): ProtocolSetup['draw'] => {
   const draws = new KeyedRandom(seed);
   return (what) => draws.uniform(purpose(what), service, 0, 0, 0, 0, 0);
@@ -122,8 +122,8 @@ function networkOf(
     from: siteIndex(path.from),
     to: siteIndex(path.to),
   }));
-  // Simplification: a service's initial protocol computes all message sizes. After a mode switch, the new protocol's
-  // messages therefore count as just a header.
+  // Simplification: message sizes always come from the protocol that the service started with. After a switch to
+  // another protocol, each message counts as just a header.
   const bytes = (transit: Transit): number =>
     isClientLeg(transit)
       ? CLIENT_BYTES

@@ -15,8 +15,8 @@ export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 export const ENGINE_REVISION = 5;
 
 /**
- * The kinds of message that can have their own latency. Replication acks (`copy-reply`) default to the latency of
- * `answer`.
+ * The kinds of message that can have their own latency. `copy-reply` (a replication ack) uses the latency of `answer`
+ * unless it is given one.
  */
 export type LatencyClass =
   | MessageClass
@@ -26,7 +26,10 @@ export type LatencyClass =
   | 'copy-reply';
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
-/** End-to-end latency between two sites, replacing the sum over their links. It scales up if a cut forces a detour. */
+/**
+ * Overrides the latency between two sites, which is otherwise the sum over the links on their route. It is scaled up if
+ * a cut forces a detour.
+ */
 export interface PathLatency {
   from: string;
   to: string;
@@ -46,7 +49,7 @@ export interface Fibre {
   id: string;
   a: string;
   b: string;
-  /** One-way latency, by default the same in each direction. Routing ignores `reverse` and `classes`. */
+  /** One-way latency, by default the same in each direction. Routes are chosen by this latency alone. */
   latency: LatencySpec;
   /** Latency from b to a, if it differs from `latency`. */
   reverse?: LatencySpec;
@@ -55,8 +58,8 @@ export interface Fibre {
   /** Probability (0..1) that a message entering the link is lost. See `Scenario.transport`. */
   loss?: number;
   /**
-   * Probability (0..1) that a message between hosts is duplicated if this is its first link. Forwarded requests and
-   * their replies are exempt.
+   * Probability (0..1) of duplicating a message between hosts whose route starts with this link. Forwarded requests and
+   * their replies are never duplicated.
    */
   duplication?: number;
   /** Bandwidth in bytes per second in each direction. Undefined means unlimited. */
@@ -124,7 +127,7 @@ export interface ClientSettings {
   lon?: number;
   lat?: number;
   service: string;
-  /** Host that coordinates for this client. */
+  /** The host that this client sends its requests to. */
   host: string;
   /** One-way latency between the client and its host's site. */
   access: LatencySpec;
@@ -145,7 +148,7 @@ export interface ClientSettings {
   follows?: Follows;
 }
 
-/** Reads back each write of `client`, waiting `after` microseconds once the write is acknowledged. */
+/** Settings for reading back each write of `client`. `after` is the delay from acknowledgement to read, in µs. */
 export interface Follows {
   client: string;
   after: Micros;
@@ -164,7 +167,7 @@ export interface Workload {
   weights?: number[];
   /** Fraction of operations (0..1) that are reads; the rest are payments. */
   readShare: number;
-  /** Payments are uniform whole rupees in [payMin, payMax]. */
+  /** Each payment is a whole number of rupees, drawn uniformly from [payMin, payMax]. */
   payMin: number;
   payMax: number;
   /** If true, each write is blind: it sets the balance to a random amount instead of subtracting that amount. */
@@ -241,7 +244,7 @@ export interface Scenario {
   cuts: NamedCut[];
   /** Scripted faults and requests, of the same kinds as the user's interventions. */
   timeline: TimelineEntry[];
-  /** Invariants to check, each with the modes or strategies that guarantee it. */
+  /** Invariants to check. Each lists the modes, or the entries of `strategies`, that guarantee it. */
   invariants?: ScenarioInvariant[];
   /** Named sets of setting overrides. A run's `strategy` setting selects one, which is applied before the run's mode. */
   strategies?: Record<string, Setting[]>;
@@ -268,7 +271,7 @@ export interface Setting {
   value: string | number | boolean | (string | number)[];
 }
 
-/** An invariant measured in every run but guaranteed only in the modes and strategies of `promisedIn`. */
+/** An invariant to check in every run. It must hold only in the modes and settings presets named in `promisedIn`. */
 export interface ScenarioInvariant {
   name: InvariantName;
   promisedIn: string[];
@@ -312,8 +315,8 @@ export type Intervention =
   /** Asks the Raft leader to change the voters to exactly `hosts`. Dynamo ignores it. */
   | { kind: 'members'; at: Micros; service: string; hosts: string[] }
   /**
-   * Forced failover: after `delay`, `host` becomes leader of `hosts` (default: only itself) with its current log.
-   * Writes that it lacks are rolled back. Dynamo ignores it.
+   * Forced failover: after `delay`, `host` becomes the leader, and writes missing from its log are rolled back. `hosts`
+   * are the new voters (default: `host` alone). Dynamo ignores this intervention.
    */
   | {
       kind: 'takeover';
@@ -326,11 +329,11 @@ export type Intervention =
   /** Asks the leader to hand over to `host`, with `hosts` as the new voters. No write is lost. Dynamo ignores this. */
   | { kind: 'transfer'; at: Micros; service: string; host: string; hosts?: string[] }
   /**
-   * Switches the service's mode. Each replica converts its own state independently, on recovery if it is down or
-   * paused. Pending reads fail; other pending operations get an unknown outcome.
+   * Switches the service's mode. Each replica converts its own state; one that is down or paused does so when it
+   * recovers. Pending reads fail; other pending operations get an unknown outcome.
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
-  /** Fakes a reply: the client's next request is rejected or, with `tells`, its next read returns that value. */
+  /** Fakes a reply: the client's next read returns `tells`. Without `tells`, the client's next request fails. */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
    * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message is not in

@@ -24,8 +24,8 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // The first client makes deposits. This exposes bugs that rerun a declined payment, because the rerun can then
-    // succeed.
+    // The first client makes deposits. If a bug executes a declined payment again, the payment can then succeed and
+    // expose it.
     const workload = {
       ...drawn,
       keys,
@@ -50,7 +50,10 @@ export function withBlocks(
   return dice.chance(50) ? withLosses(drawn, dice.between(5, 30) / 100) : drawn;
 }
 
-/** Makes each link lose `share` of its messages. Voting takes only milliseconds, so other faults rarely disrupt it. */
+/**
+ * Makes each link lose the fraction `share` of its messages. Other faults rarely disturb voting, which is over in
+ * milliseconds.
+ */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(
     ({ id }) => ({ kind: 'set', at: 1, path: `fibres.${id}.loss`, value: share }) as const,

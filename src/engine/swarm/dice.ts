@@ -1,4 +1,4 @@
-/** Seeded PRNG for generating random test runs. A running simulation uses the kernel's instead. */
+/** Seeded PRNG for generating random test runs. The simulation itself uses a separate PRNG, in the kernel. */
 import { mix32 } from '../causality/hash.ts';
 
 const GOLDEN = 0x9e3779b9;

@@ -1,6 +1,6 @@
 /**
  * Generates a random test run: topology, service, clients and faults. All faults are repaired well before the end, so
- * that slow recovery can be told from none.
+ * that a slow recovery is not mistaken for a failure to recover.
  */
 import { SECOND } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
@@ -149,8 +149,8 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The minimum gap between a client's requests. It also sets the client's timeout, so it must be long enough for a
-  // reply.
+  // The minimum gap between a client's requests. The client's timeout is just under this gap, so the gap must leave
+  // time for a reply.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -261,8 +261,8 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
 }
 
 /**
- * The replica counts that a random run chooses from, for each type of protocol. Blockchains (`blocks`) get at least 4,
- * since tolerating one Byzantine replica takes 4, and two takes 7.
+ * The replica counts that a random run chooses from, by type of protocol. Blockchains (`blocks`) need 3f + 1 replicas
+ * to tolerate f Byzantine ones: 4 for one, 7 for two.
  */
 const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
 

@@ -35,7 +35,7 @@ function drawCrash(dice: Dice, { hosts }: Breakable, at: number): Intervention[]
   ]);
 }
 
-/** Randomly returns a fault of this kind or a repair of one, so that faults come and go throughout the run. */
+/** Randomly either injects or repairs a fault of this kind, so that faults come and go throughout the run. */
 function drawFault(
   dice: Dice,
   { fibres, hosts }: Breakable,
@@ -76,7 +76,7 @@ export function drawFaults(
   profile: Profile,
   end: number,
 ): Intervention[] {
-  // Leave out each kind of fault with a 40% chance. If all kinds always occurred, they would mask each other.
+  // Each kind of fault has a 40% chance of being left out of a run, so that faults do not always mask each other.
   const usual = Object.entries(DEFAULT_FAULT_WEIGHTS).map(([kind, often]) => [
     kind,
     dice.chance(40) ? 0 : often,

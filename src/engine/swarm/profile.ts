@@ -1,4 +1,4 @@
-/** A profile limits the settings of a randomly generated test run. The timing of faults always stays random. */
+/** Profiles, which constrain the settings of randomly generated test runs. Fault timing is always random. */
 import type { Micros } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import { MODES } from '../protocol/modes.ts';
@@ -35,7 +35,7 @@ export interface Profile {
   readonly retryAfter: Micros | null;
   /** Minimum microseconds between a client's requests; null = random. */
   readonly gap: Micros | null;
-  /** If true, clients set and delete balances instead of paying; null = random. */
+  /** If true, clients overwrite and delete balances instead of making payments. If null, this is chosen at random. */
   readonly removes: boolean | null;
   /** If true, uses mergeable data (a counter, a set and a text) instead of wallets. */
   readonly merging: boolean;
@@ -47,9 +47,9 @@ export interface Profile {
   readonly drifts: readonly number[] | null;
   /** Mean microseconds between Raft membership changes; 0 = never, null = random. */
   readonly changes: Micros | null;
-  /** If true, each new membership omits at most one host, as in a rolling replacement. */
+  /** If true, the voters always include all hosts or all but one, as in a rolling replacement. */
   readonly rolling: boolean;
-  /** If not 0, the hosts are repartitioned at every election, and whenever this many µs pass without an election. */
+  /** If not 0, repartitions the network after every election, and whenever this many µs pass with no election. */
   readonly nemesis: Micros;
   /** The number of mode switches in a random run. If null, the number is drawn at random. */
   readonly switches: number | null;

@@ -57,7 +57,7 @@ export interface SwarmViolation {
   readonly evidence: RaftEvidence | null;
 }
 
-/** Finds when the property was first violated, to within 20 ms. For liveness, returns `RECOVERED_AT`. */
+/** Finds when the property was first violated, to within 20 ms. For liveness, returns the recovery deadline. */
 export function locateViolation({ run, promise, kind }: SwarmFailure): SwarmViolation {
   const { promises, knobs } = applicableProperties(run.scenario);
   const asked = promises.find(({ name }) => name === promise);

@@ -25,7 +25,7 @@ function distance(a: Scenario, b: Scenario): number {
   return 2 * new Set(ids).size - ids.length;
 }
 
-/** Copies into `scenario` those strategies (named sets of settings) of the case study `known` that are valid for it. */
+/** Adds the case study's strategies (named sets of settings) to `scenario`, skipping any that are invalid there. */
 function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   const plain = runOf({ ...known, scenario }, {}, 1);
   const fitting = Object.entries(known.scenario.strategies ?? {}).filter(
@@ -52,7 +52,7 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // Add a view for each service that the original case study lacks, so that the user can display it.
+  // Let the user also select the services that the original case study lacks, showing each one's first key.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

@@ -1,4 +1,4 @@
-/** Embeds a case study in its scenario's `system` field, so that links, files and the editor preserve it. */
+/** Embeds a case study in its scenario's `system` field, so that share links, files and the editor preserve it. */
 import type { Problem } from '../validation/problem.ts';
 import { isFields } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
@@ -45,14 +45,14 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
   return Array.isArray(data) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
 }
 
-/** Maximum number of passes for removing a case study's invalid items. One removal can invalidate other items. */
+/** Maximum rounds of dropping invalid items from a case study. Dropping one item can make others invalid. */
 const ROUNDS = 8;
 
 export interface Carried {
   readonly record: SystemRecord;
-  /** Name of the built-in case study whose text is used if the record has none of its own. */
+  /** The name of the built-in case study to take the UI text from, if `record` has no text of its own. */
   readonly builtIn?: string;
-  /** The case study's top-level fields from which invalid items were dropped. */
+  /** The names of the case study's top-level fields that had invalid items, which were dropped. */
   readonly reduced: readonly string[];
 }
 
@@ -79,11 +79,14 @@ export interface CarriedSystemReport {
   readonly carried: Carried | undefined;
   /** The first problem that caused part or all of the case study to be dropped. */
   readonly problem: Problem | undefined;
-  /** Paths of the invalid parts dropped from the case study, such as `tries.ID`. Empty if all of it was dropped. */
+  /** Paths of the invalid parts that were left out of the case study. Empty if all of it was rejected. */
   readonly omitted: readonly string[];
 }
 
-/** Names a list item as `field.id`, or by its index if it has no id. Indexes shift when invalid items are dropped. */
+/**
+ * Names a list item as `field.id`. Indexes shift as invalid items are dropped, so an index is used only if the item has
+ * no id.
+ */
 function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;
   const list = rest[field];
@@ -110,7 +113,7 @@ function baseProblem({ system }: Scenario): Problem | undefined {
   return typeof parsed.value.system === 'string' ? baseProblem(parsed.value) : undefined;
 }
 
-/** Returns a scenario's case study, and reports which invalid parts were dropped and why. */
+/** Reads the case study attached to a scenario. Invalid parts are dropped and reported. */
 export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;
@@ -130,7 +133,7 @@ export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemRepor
       const carried = { record: system, ...builtIn, reduced: [...reduced] };
       return { carried, problem, omitted: [...omitted] };
     }
-    // A problem with an empty path concerns the whole case study, so dropping a part cannot fix it.
+    // A problem with an empty `path` concerns the whole case study, so removing invalid parts cannot fix it.
     const ofWhole = problems.find(({ path }) => path === '');
     if (ofWhole) return { carried: undefined, problem: ofWhole, omitted: [] };
     problem ??= problems[0];

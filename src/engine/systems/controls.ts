@@ -2,7 +2,7 @@ import type { Micros } from '../model.ts';
 import type { Condition } from '../reading/conditions.ts';
 import type { Setting } from '../scenario/types.ts';
 
-/** The option in a case study's `choices` that selects the unmodified scenario, with no strategy. */
+/** The option in a case study's `choices` that selects the unmodified scenario. */
 export const DEFAULT_CHOICE = 'default';
 
 /** A UI control that picks one of a few named sets of settings. */
@@ -22,9 +22,9 @@ export interface ScoreboardRow {
   readonly related?: readonly string[];
 }
 
-/** A case study's UI controls. A `View` can override them for one service and key. */
+/** A case study's UI controls. A `View` can override them while its service and key are displayed. */
 interface ViewControls {
-  /** The strategies, modes or `default` that the user can switch between. If absent: CP, AP and Tunable. */
+  /** The modes or settings presets that the user can pick; `default` means no preset. If absent: CP, AP and Tunable. */
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
   /** The rows of the scoreboard, at most four. */
@@ -40,12 +40,15 @@ export interface View extends ViewControls {
 
 export interface Controls extends ViewControls {
   readonly views?: readonly View[];
-  /** A comparison table with strategies as rows and scenario variants as columns. `cell` names the metrics shown. */
+  /** A comparison table: settings presets as rows, scenario variants as columns. `cell` names the metrics shown. */
   readonly grid?: {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
-    /** The simulated time at which the comparison table's cells are measured and opened. Default: the run's end. */
+    /**
+     * The simulated time at which the comparison table's cells are measured. Opening a cell shows its run at this time.
+     * Default: the run's end.
+     */
     readonly at?: Micros;
   };
 }

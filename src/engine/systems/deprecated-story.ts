@@ -18,7 +18,7 @@ import { UPI } from './upi/index.ts';
 export type ReleasedAction =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /** Replays the same interventions under another mode (`rule`) or another strategy (`strategy`). */
+  /** Replays the same interventions in another mode (`rule`) or with another settings preset (`strategy`). */
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   /** Playback speed in simulated seconds per second, until the demo ends. */

@@ -1,4 +1,4 @@
-/** The format in which an earlier release exported case studies: named runs, and claims with a `measure` function. */
+/** The deprecated export format for case studies, as used by an earlier release. */
 import type { Micros } from '../model.ts';
 import { isObserved } from '../reading/evaluate.ts';
 import type { NamedReading } from '../reading/types.ts';
@@ -31,7 +31,10 @@ export interface System extends Claimed {
   readonly picture: string;
 }
 
-/** Legacy run names that do not follow the pattern `<variant>-<strategy>`, keyed by case study and run. */
+/**
+ * The names that earlier releases gave to runs, keyed by case study and current run name. Lists only the exceptions to
+ * the usual naming pattern.
+ */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'trains whole-wait': 'whole-cp',
   'trains whole-guess': 'whole-ap',
@@ -98,7 +101,7 @@ function released(system: record.SystemRecord): System {
   };
 }
 
-/** Returns the case studies that were released in the deprecated `System` format. Newer ones are only `SystemRecord`s. */
+/** Returns the older case studies in the deprecated `System` format. Newer ones were never released in it. */
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 

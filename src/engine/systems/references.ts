@@ -92,7 +92,7 @@ function* trackProblems(track: TrackSettings, { sites, clients }: Scenario): Fou
 class Checker {
   private readonly system: SystemRecord;
   private readonly resolver: SetupResolver;
-  /** The resolved base scenario, followed by one for each valid strategy and variant. */
+  /** The resolved scenarios: first the base, then one for each valid strategy and variant. */
   readonly scenarios: Scenario[] = [];
   private readonly unsound = new Set<string | undefined>();
 
@@ -178,7 +178,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // Here `to` must name a metric. Reject names such as `ok`, which would be mistaken for an operation's outcome.
+    // A string in `to` names a metric. Reject outcome names such as `ok`, which would be ambiguous.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);
@@ -266,8 +266,8 @@ class Checker {
   }
 
   /**
-   * Validates a wait on a metric. The metric must not refer to another strategy or mode, because each check would then
-   * simulate a whole extra run.
+   * Validates a wait that polls a metric. The metric must not refer to a run in another mode or with another settings
+   * preset, or every poll would simulate that run too.
    */
   private poll({ reading }: Poll, path: string) {
     const problem = this.reading(reading, `${path}.reading`);
@@ -312,8 +312,8 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // Exclude `crashLeader` variants: a grid cell opens its run in the UI, which cannot crash a leader automatically
-    // when a condition holds.
+    // Variants with `crashLeader` cannot be columns of the comparison table: each cell opens its run in the UI, which
+    // does not support that option.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),

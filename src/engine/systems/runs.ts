@@ -56,7 +56,7 @@ function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean
   return true;
 }
 
-/** Crashes the service's leader once `when` holds. Returns false if it never holds or there is no leader. */
+/** Runs until the condition `when` holds, then crashes the leader. False if it never holds or there is no leader. */
 function crashLeader(
   system: SystemRecord,
   run: Simulation,
@@ -75,8 +75,8 @@ function crashLeader(
 }
 
 /**
- * Returns the time up to which a claim (an expected metric value) can share one simulation with other claims. Sharing
- * ends when the claim crashes a leader, polls a condition or is measured.
+ * The time up to which a claim (an expected metric value) can share one simulation with other claims. At that time the
+ * claim is either measured or continues on its own clone of the simulation.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -85,7 +85,7 @@ export function startOf(system: SystemRecord, claim: Claim): number {
 }
 
 /**
- * Measures the metric that an expected result (`claim`) refers to. Returns NaN if it has no value. Never advances
+ * Returns the actual value of the metric that `claim` predicts, or NaN if it has none. Does not advance the simulation
  * `begun`.
  */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
@@ -108,8 +108,8 @@ export const distinct = (setups: readonly Setup[]): Setup[] =>
   setups.filter((one, at) => setups.findIndex((other) => isSameSetup(one, other)) === at);
 
 /**
- * Simulates one variant and strategy of a case study with one seed, and measures the values that its claims (expected
- * results) predict. Stops once all are measured. Returns the values by claim id.
+ * Simulates a case study once and returns the measured value for each claim (expected result) about `setup`, by claim
+ * id. Stops when the last claim is measured.
  */
 export function measureClaims(
   system: SystemRecord,

@@ -196,7 +196,7 @@ const track = fieldsOf<TrackSettings>({
 
 export const ownScenario = v.omit(scenarioSchema, ['system']);
 
-/** Fields are printed in this order, with the most often edited first. */
+/** The schema of a case study file. Files list their fields in this order, most often edited first. */
 export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   version: v.literal(1),
   scenario: ownScenario,

@@ -1,6 +1,6 @@
 /**
- * Builds and caches the scenario for each of a case study's combinations of variant, mode and settings. The number of
- * combinations is capped, so that validating a share link cannot block the main thread.
+ * Builds and caches a scenario for each configuration (variant, mode and settings) of a case study. Their number is
+ * capped, so that validating a share link cannot block the main thread.
  */
 import type { Parsed } from '../validation/problem.ts';
 import { resolveScenario } from '../scenario/settings.ts';
@@ -8,7 +8,10 @@ import type { Run, Scenario } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
-/** Maximum number of distinct setups (variant, mode and settings, including strategy) resolved per case study. */
+/**
+ * Maximum number of distinct setups per case study. A setup is a combination of variant, mode and settings (including
+ * the strategy).
+ */
 export const SETUPS_MAX = 128;
 
 export class TooManySetups extends Error {}
@@ -16,13 +19,13 @@ export class TooManySetups extends Error {}
 type RunChoices = Pick<Run, 'mode' | 'settings'>;
 
 /**
- * Caches a case study's resolved scenarios by variant, mode and settings. The cache stays valid when validation drops
- * invalid parts of the case study.
+ * Caches a case study's resolved scenarios by variant, mode and settings. The cache stays correct even if validation
+ * removes invalid parts of the case study.
  */
 export class SetupResolver {
   private readonly resolved = new Map<string, Parsed<Scenario>>();
 
-  /** Resolves a run's scenario. Throws `TooManySetups` if the cache already holds `SETUPS_MAX` others. */
+  /** Resolves a run's scenario. Throws `TooManySetups` beyond `SETUPS_MAX` distinct combinations of arguments. */
   resolve(
     system: SystemRecord,
     { mode, settings }: RunChoices,

@@ -12,11 +12,14 @@ export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
 export type Action =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /** These three actions change the mode, strategy or settings, and replay the run with the same interventions. */
+  /**
+   * These three actions replay the same interventions with another mode, preset of settings (`strategy`) or list of
+   * settings.
+   */
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
-  /** Shows the run side by side with the same run under this strategy. */
+  /** Shows the run side by side with a copy that uses `strategy`, one of the scenario's named presets. */
   | { readonly kind: 'compare'; readonly strategy: string }
   /** Playback speed in simulated seconds per second, until the demo ends. */
   | { readonly kind: 'speed'; readonly factor: number };
@@ -36,7 +39,7 @@ export interface TryStep {
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
-  /** If set, the next matching closing sentence is shown too. */
+  /** If set, the closing text goes on with the next sentence whose conditions are met. */
   readonly continues?: true;
 }
 

@@ -19,9 +19,9 @@ export interface Poll {
 
 /** How a run differs from the case study's base scenario. */
 export interface Variant {
-  /** Keeps only the listed services, and only their clients at the listed sites. */
+  /** Keeps only the listed services. Of their clients, keeps only those at the listed sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
-  /** Setting overrides, applied before those of the strategy. */
+  /** Overrides of the scenario's settings. The selected preset (`strategy`) is applied on top of them. */
   readonly settings?: readonly {
     readonly path: string;
     readonly value: Setting['value'] | readonly string[];
@@ -37,7 +37,7 @@ export interface Variant {
   };
 }
 
-/** Selects a case study's variant and strategy. An absent field leaves the scenario unchanged. */
+/** Selects a case study's variant and settings preset (`strategy`). An absent field changes nothing. */
 export interface Setup {
   readonly variant?: string;
   readonly strategy?: string;
@@ -98,8 +98,8 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly readings: Readings;
   readonly claims: readonly Claim[];
   /**
-   * If set, the scenario's scripted events (`timeline`) are left out when the user opens this case study. They then
-   * apply only when checking its expected results and in its gallery preview.
+   * If set, this case study opens without its scripted events (`timeline`). The events are used only to check its
+   * expected results and to draw its gallery preview.
    */
   readonly freePlay?: true;
   /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */

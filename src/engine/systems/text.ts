@@ -1,4 +1,4 @@
-/** A case study's sentences: templates by key, in which `{name}` stands for the value of the metric with that name. */
+/** A case study's text templates. A placeholder `{name}` is replaced by the value of the metric `name`. */
 export type Language = 'en' | 'hi-Latn' | 'hi';
 
 export type SystemText = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /**
- * Settings for a client that moves in a straight line at constant speed. The client writes the current time, from which
- * its position is computed.
+ * Settings for a client that moves in a straight line at constant speed. It reports its position by writing the current
+ * time, which determines where it is.
  */
 export interface TrackSettings {
   readonly client: string;

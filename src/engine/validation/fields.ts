@@ -35,11 +35,11 @@ export const shareOrTime = v.union(
 // oxlint-disable-next-line no-control-regex
 const TITLE = /^(?!\s)(?!.*\s$)[^\u0000-\u001f\u007f-\u009f\u2028\u2029]{1,60}$/;
 export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
-/** An ASCII identifier, as used for services, strategies and names defined by data types. */
+/** An ASCII identifier, used to name services, settings presets and things that data types define. */
 export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
 /**
- * Names of sites, hosts, links and clients, in any script. `.` and `+` are reserved as separators. Ranges are used
- * because JSON Schema has no letter classes. Hindi needs the joiners U+200C and U+200D.
+ * A site, host, link or client name, in any alphabet. `.` and `+` are reserved separators. Uses code point ranges
+ * because JSON Schema has no Unicode letter classes. Hindi needs U+200C and U+200D.
  */
 const NAME = /^(?![ _-])(?!.* (?: |$))[\w \u00c0-\u1fff\u200c-\u200d\u3040-\ud7ff-]{1,40}$/;
 export const id = v.pipe(v.string(), v.regex(NAME, 'id'));

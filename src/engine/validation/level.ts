@@ -9,7 +9,7 @@ export type ConsistencyLevelName =
   | 'EACH_QUORUM'
   | SerialLevel;
 
-/** The levels at which every operation runs Paxos: among all of a key's replicas, or those of one region. */
+/** The consistency levels that use Paxos: SERIAL among all of a key's replicas, LOCAL_SERIAL within a region. */
 export type SerialLevel = 'SERIAL' | 'LOCAL_SERIAL';
 
 export const isSerial = (level: ConsistencyLevelName | number | undefined): level is SerialLevel =>

@@ -42,7 +42,7 @@ export const LIMITS = {
   /** Maximum status checks for a pending payment, and the minimum microseconds between them. */
   checks: 1000,
   checkPauseMin: 100_000,
-  /** Maximum stages per multi-step payment, and maximum backoff pauses per stage. */
+  /** Maximum number of stages in a multi-step payment, and of retry delays in a `backoff` list. */
   stages: 32,
   backoff: 16,
   /** The highest rate limit that a service can be given, in writes per second. */

@@ -51,7 +51,7 @@ export type FieldConflictKind =
   | 'serial-age'
   /** A blockchain mode is combined with a data type other than wallets. */
   | 'wallets-only'
-  /** A mode switch would start Paxos on replicas that already differ. */
+  /** A mid-run mode switch would enable SERIAL (Paxos) on replicas that may already differ. */
   | 'serial-switch'
   /** An adaptive policy rule switches the consistency level to or from SERIAL, which is not allowed. */
   | 'serial-policy'

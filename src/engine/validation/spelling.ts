@@ -102,7 +102,7 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/** Renames and converts each field. On a name clash, a field keeps its old name, so validation rejects it. */
+/** Renames and converts each field. If the new name is taken, the field keeps its old name and fails validation. */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,
@@ -142,8 +142,8 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // Prefer a normalized value that is valid. Otherwise take an invalid one, so that "999" is reported as a number out
-  // of range rather than as a string.
+  // Prefer a conversion that is valid. Failing that, use an invalid conversion, so that the error for "999" is "out of
+  // range" rather than "not a number".
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

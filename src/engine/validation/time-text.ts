@@ -1,7 +1,7 @@
 /** Parses human-written times ("15 ms", "1,5 s", "2 min") into the engine's whole microseconds. */
 import type { Micros } from '../model.ts';
 
-/** Accepts both the micro sign and the Greek mu, which look alike. */
+/** Microseconds per unit. "µs" is listed twice: with the micro sign and with the look-alike Greek mu. */
 const MICROS_PER: Readonly<Record<string, Micros>> = {
   us: 1,
   µs: 1,

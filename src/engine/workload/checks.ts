@@ -1,7 +1,6 @@
 /**
- * Clients that poll for the outcome of a pending write, with backoff and without waiting for the previous reply. A
- * poll reads the key. If the key has no record of the write, the client cancels it so that it cannot apply later.
- * Polls are not recorded in the history.
+ * Clients that poll, with backoff, for the outcome of a pending write. If its key has no record of the write, they
+ * cancel it so that it cannot apply later. Polls may overlap and are not in the history.
  */
 import { History } from '../history/recorder.ts';
 import type { ClientOut } from '../kernel/ports.ts';
@@ -34,11 +33,11 @@ export interface PollingPolicy {
   readonly checks: CheckSchedule | undefined;
   /** True if the key's value records the id of each write, so that clients can poll for a write's outcome. */
   readonly keeps: (key: Key) => boolean;
-  /** Looks up the outcome of write `id` in the key's `content`. Null if it is unfinished or not recorded there. */
+  /** Looks up the outcome of write `id` in the key's `content`. Null if the write is unfinished or not recorded. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
   /**
-   * Returns a change that stops write `id` from being applied later. Null if the write is already recorded in
-   * `content`.
+   * Returns a change that cancels write `id`, so that it cannot be applied later. Null if `content` already records
+   * that write.
    */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
 }
@@ -56,12 +55,12 @@ export interface Inquiry {
   readonly told: string | null;
 }
 
-/** Offset added to the client's index in a status poll's operation id, so that it collides with no other id. */
+/** Status polls add this offset to the client index in their operation ids, to avoid collisions with other ids. */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
- * A client polls the status of at most this many pending writes, the newest ones. The replies also reveal the outcome
- * of its older pending writes to the same key.
+ * A client polls only this many of its pending writes, the newest. One reply can also settle older pending writes to
+ * the same key.
  */
 const AT_ONCE = 4;
 
@@ -78,7 +77,10 @@ function contentIn({ outcome, seen, data, is }: Reply): Content | null {
 
 export class CheckingClients extends SimulatedClients {
   private readonly conducts: readonly PollingPolicy[];
-  /** For each client, an immutable list of the writes of unknown outcome whose status it polls, oldest first. */
+  /**
+   * For each client, its writes that ended with an unknown outcome, oldest first, including those resolved since. The
+   * lists are immutable.
+   */
   private readonly inquiries: (readonly Inquiry[])[];
 
   /** For each client, the send times of its latest status polls. */
@@ -132,8 +134,8 @@ export class CheckingClients extends SimulatedClients {
   }
 
   /**
-   * Called after a reply. If an update's outcome is still unknown, schedules status checks for it. Any other reply is
-   * used to learn the outcome of the client's earlier unresolved writes.
+   * Follows up on a reply. If an update's outcome is unknown, schedules status checks for it. If the outcome is known,
+   * uses the reply to resolve the client's earlier pending writes where possible.
    */
   private afterwards(now: Micros, id: OperationId | null, out: ClientOut): void {
     if (id === null) return;
@@ -191,8 +193,8 @@ export class CheckingClients extends SimulatedClients {
   }
 
   /**
-   * A client polls at most `AT_ONCE` pending writes at a time. If there is room, this resumes polling the newest paused
-   * one.
+   * Resumes status polling for the client's newest unresolved write that is not being polled. A client polls at most
+   * `AT_ONCE` writes at a time.
    */
   private resume(
     now: Micros,

@@ -29,8 +29,8 @@ export interface OpenOperation {
   round: number;
   isInDoubt: boolean;
   /**
-   * Number of times that the request has been sent since the client last retried the whole operation. `refused` counts
-   * the attempts that were definitely refused.
+   * `attempts` counts the sends of this request in the current retry round. `refused` counts those that were definitely
+   * refused.
    */
   attempts: number;
   refused: number;
@@ -38,7 +38,7 @@ export interface OpenOperation {
   againAt: Micros;
 }
 
-/** A request awaiting admission. A user's request is already in the history, so only its id is queued. */
+/** A request in the waiting room. A user's request is already in the history, so only its id is queued. */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -69,8 +69,8 @@ export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
 /**
- * Token of the timer that admits clients from the waiting room. It shares client 0's token space, so it uses an
- * operation number that no client reaches.
+ * The token of the timer that admits clients from the waiting room. The timer runs on client 0, so the token has a very
+ * high number to avoid clashing with that client's own timers.
  */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 

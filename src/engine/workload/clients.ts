@@ -1,6 +1,6 @@
 /**
- * Simulated clients: they send requests, wait until a deadline, retry definite failures and record the history. Retries
- * belong to the same operation unless the `retry` policy asks for a new id.
+ * Simulated clients. They send requests, wait until a deadline, retry definite failures and record the history. A retry
+ * keeps its operation id unless the `retry` policy says otherwise.
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
@@ -32,7 +32,10 @@ export interface ClientConfig {
   /** Index of the client's home site. */
   readonly place: number;
   readonly service: string;
-  /** The replica that coordinates for this client: its run-wide index (`slot`), and its index within the service. */
+  /**
+   * The replica that this client sends requests to. `slot` is its index in the whole run, and `replica` is its index
+   * within the service.
+   */
   readonly slot: Slot;
   readonly replica: ReplicaId;
   readonly deadline: Micros;
@@ -64,7 +67,10 @@ function operationOf(manual: ManualRequest): Operation {
 }
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
-/** An upper bound on attempts per retry round, used to give each (round, attempt) pair its own random draws. */
+/**
+ * An upper bound on attempts per retry round, used to pack the round and the attempt into one number that seeds the
+ * attempt's random draws.
+ */
 const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
@@ -177,7 +183,7 @@ export class SimulatedClients implements ClientPort {
     if (reply.outcome === 'failed') {
       open.refused++;
       if (this.tryAgain(now, client, open, out)) return;
-      // This attempt failed, but an unanswered attempt may still take effect.
+      // Keep waiting while another attempt is unanswered, because that attempt may still take effect.
       if (open.refused < open.attempts) return;
     }
     this.endTry(now, client, open, reply, out);
@@ -186,8 +192,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Handles the result of one try at an operation. If the operation failed or timed out and the client's `retry` policy
-   * allows another try, schedules that under the same id. Otherwise finishes the operation.
+   * Handles the result of one attempt. After a failure or timeout, schedules another under the same id if the client's
+   * `retry` policy allows it. Otherwise finishes the operation.
    */
   private endTry(
     now: Micros,
@@ -244,14 +250,15 @@ export class SimulatedClients implements ClientPort {
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // A client that `follows` a writer is the same person at another site, so it inherits the writer's session state.
+    // This client and the writer that it follows are the same user at different sites, so it inherits the writer's
+    // session state.
     if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
 
   /**
-   * Sends a request made by the user or a script. A busy client drops the request but still uses up an operation
-   * number. Random draws depend on that number, so later operations get the same draws in every mode.
+   * Sends a request from the user or a script. If the client is busy, the request is dropped but still takes an
+   * operation number, so that later operations get the same random draws in every mode.
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     if (!this.acceptsRequest(client)) {
@@ -275,8 +282,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Sends a generated request, or queues it if the scenario has an admission queue. Without that queue, a busy client
-   * abandons its open operation, unless it has a `retry` policy: it then skips the new request.
+   * Sends a workload request, via the admission queue if there is one. With no queue, a busy client abandons its
+   * pending request, unless it has a `retry` policy: then it skips the new one.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {

@@ -1,4 +1,4 @@
-/** Retries by the simulated user, which start once the client's automatic retries have failed or timed out. */
+/** Simulates a person who tries a request again after the client's automatic retries have failed or timed out. */
 import { uniformInteger } from '../kernel/random.ts';
 import type { Micros } from '../model.ts';
 

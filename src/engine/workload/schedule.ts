@@ -17,7 +17,7 @@ export interface OpenLoop {
   readonly payMax: number;
   /** If true, writes overwrite the balance with the drawn amount instead of paying from it. */
   readonly blind?: boolean;
-  /** If true, blind writes store the current time in milliseconds. */
+  /** If true, each blind write (see `blind`) stores the current time in milliseconds as its value. */
   readonly writesTime?: boolean;
   /** The fraction (0 to 1) of blind writes (those without a prior read) that delete the key instead of setting it. */
   readonly removeShare?: number;
@@ -40,7 +40,7 @@ export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): 
   );
 }
 
-/** Time of operation `i + 1`, given the time `at` of operation `i`. Depends only on (client, i). */
+/** Time of operation `i + 1`, given the time `at` of operation `i`. The random gap depends only on (client, i). */
 export function nextArrival(
   workload: OpenLoop,
   client: ClientId,
@@ -59,8 +59,8 @@ const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
 /**
- * Returns the time of the next request, normally `at + gap`. Between `start` and `end`, the request rate is multiplied
- * by `times`.
+ * Returns the next request's time, normally `at + gap`. Between `start` and `end`, the request rate is multiplied by
+ * `times`.
  */
 function rushed(
   { start, end, times }: NonNullable<OpenLoop['rush']>,

@@ -2,7 +2,7 @@
 import { SECOND } from '../model.ts';
 import type { ClientId, Micros } from '../model.ts';
 
-/** An immutable linked list, so that clones share a long queue. */
+/** An immutable linked list, so that cloning the waiting room does not copy a long queue. */
 type List<T> = { readonly ticket: T; readonly number: number; readonly next: List<T> } | null;
 
 /**

@@ -26,13 +26,15 @@ const written = (it: ValueNounsEn) => ({
   rule: (p: { n: number }) => `Mode of system ${p.n}`,
   remove: (p: { n: number; rule: string; numbers: string }) =>
     `Remove system ${p.n}: ${p.rule}, ${p.numbers}`,
-  /** Shown beside the mode of a compared run that uses the real systems' default settings. */
+  /** Labels a side-by-side run that uses the default settings of real databases. */
   asShipped: 'as shipped',
   numbers: 'Settings',
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /** Shown when a client cannot send because it still awaits a reply in some of the compared runs (`systems`). */
+  /**
+   * Shown when a client cannot send because it still awaits a reply. `systems` names the compared runs where it waits.
+   */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
@@ -47,7 +49,7 @@ const written = (it: ValueNounsEn) => ({
     fastest: 'Fastest',
     none: 'none',
   },
-  /** Label for the row that shows all clients' availability after the partition has ended. */
+  /** Row label for the availability since the partition ended, across all clients. */
   afterwards: 'Afterwards',
   hands: 'Each press acts on all',
   ends: 'Results',

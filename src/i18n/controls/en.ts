@@ -12,7 +12,7 @@ export const en = {
   scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
-    /** `reconciliation`, `moneyCreated` and `reading` are the metric labels used if no case study supplies its own. */
+    /** The next three are default names for metrics, used if no case study supplies its own. */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',

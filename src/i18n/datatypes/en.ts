@@ -11,13 +11,13 @@ export interface ValueNounsEn extends ValueNouns {
   readonly a: string;
   /** Names a change, e.g. "payment of ₹400", or just "like" where the amount is always one. */
   readonly named: ChangePhrase;
-  /** Names lost writes, e.g. "a confirmed ₹400" or "2 confirmed likes". */
+  /** A phrase for acknowledged writes that were lost, e.g. "a confirmed ₹400" or "2 confirmed likes". */
   readonly lost: (n: number, amount: number) => string;
   /** The text on a client's phone screen after a successful change. */
   readonly done: string;
   /** Collective noun for the background clients. */
   readonly people: string;
-  /** Phrases for what a read fetches (`state`) and for what background clients try to do (`crowd`). */
+  /** `state` names what a read returns, e.g. "the balance". `crowd` is the verb for a write, e.g. "pay". */
   readonly state: string;
   readonly crowd: string;
   /** The most common kind of change (pay, add or write) for this kind of value. */

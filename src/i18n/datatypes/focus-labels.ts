@@ -6,7 +6,7 @@ interface FocusLabels {
   /** Captions that say whether a panel covers only the displayed key (`about`) or the whole system (`all`). */
   readonly about: (name: string) => string;
   readonly all: string;
-  /** Heading for a service's mode, naming the `things` it stores. Shown only if the services are in different modes. */
+  /** A heading such as "Mode for seats". Shown only if the services run in different modes. */
   readonly rule: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;

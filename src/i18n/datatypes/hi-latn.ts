@@ -1,4 +1,7 @@
-/** Hinglish words for each kind of stored value. All nouns for a change are masculine, so they share sentence forms. */
+/**
+ * Hinglish words for each kind of stored value. The nouns for changes, such as "payment", are all masculine, so the
+ * same sentences fit them all.
+ */
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
 import type { ValueNouns, ValueKind } from './record.ts';

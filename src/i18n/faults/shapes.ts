@@ -1,4 +1,4 @@
-/** A set of directed host pairs that one intervention affects, with hosts by display name. */
+/** Summarizes which senders and receivers an intervention affects, using the hosts' display names. */
 export type HostPairSummary =
   | { readonly kind: 'one' | 'both'; readonly from: string; readonly to: string }
   /** All traffic from one host, or all traffic to it. */

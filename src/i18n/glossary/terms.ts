@@ -4,8 +4,8 @@ const word = ({ source, flags }: RegExp): RegExp =>
   new RegExp(`(?<![\\w-])(?:${source})(?![\\w-])`, `g${flags}`);
 
 /**
- * The pattern that finds each glossary term in text. A term that is also an everyday English word matches only inside a
- * technical phrase, or in Hindi text, where its Latin script shows that it is a term.
+ * The pattern that finds each glossary term in text. Terms that are also everyday English words match only in a
+ * technical phrase, or when written in Latin script within Hindi text.
  */
 const SPELLINGS = {
   cap: /CAP(?: theorem)?(?! Local)/,
@@ -60,7 +60,7 @@ export interface Occurrence {
   readonly to: number;
 }
 
-/** Returns each term's first occurrence, in text order. If two overlap, the earlier or longer one wins. */
+/** Returns each term's first occurrence, in text order. Of overlapping matches, the earliest wins, then the longest. */
 export function findTerms(text: string): readonly Occurrence[] {
   const all = PATTERNS.flatMap(([term, pattern]) =>
     [...text.matchAll(pattern)].map(({ index, 0: { length } }) => ({

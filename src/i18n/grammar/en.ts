@@ -10,7 +10,7 @@ export const noMajority = (side: string): string =>
 export const cablesCut = (n: number): string =>
   n === 1 ? 'A cable is cut' : `${inWords(n)} cables are cut`;
 
-/** Where the replicas that a consistency level requires must be. */
+/** The location of the replicas that a consistency level waits for. */
 export type Where = 'anywhere' | 'own-region' | 'every-region';
 export type Can = 'both' | 'read' | 'write' | 'neither';
 
@@ -21,8 +21,8 @@ export interface QuorumShare {
 }
 
 /**
- * Adds to a replica count a phrase that says where the replicas must be, e.g. "2 in its own region". If `each` is
- * given, `copies` is a count per region instead of a total.
+ * Formats a replica count together with where the replicas must be, e.g. "2 in its own region". If `each` is given,
+ * `copies` is a count per region instead of a total.
  */
 export function ofCopies(copies: string, where: Where, each?: 'each'): string {
   if (where === 'anywhere') return copies;

@@ -22,13 +22,13 @@ interface Because {
    * value written by `to`.
    */
   readonly reader?: number;
-  /** For an `overwrite` with no `reader`: the write whose value was read by `from` and then overwritten by `to`. */
+  /** The write whose value `from` read and `to` overwrote. Set only if `why` is `overwrite` and there is no `reader`. */
   readonly replaced?: number;
 }
 
 export interface ExplanationLike {
   readonly operations: readonly ExplainedOperationLike[];
-  /** Why the first operation must come both after and before the second. Null if no such pair exists. */
+  /** Why `operations[0]` must come both after and before `operations[1]`. Null if there is no such cycle. */
   readonly contradiction: {
     readonly after: readonly Because[];
     readonly before: readonly Because[];

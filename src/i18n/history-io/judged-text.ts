@@ -11,13 +11,13 @@ export interface JudgedHistoryLike {
     readonly firstBad: number | null;
   };
   readonly why: keyof RecordMessages['judged']['unknown'] | null;
-  /** The violation's line number, or null unless each event is on its own line. */
+  /** The violation's line number. Available only if the file has one event per line; otherwise null. */
   readonly badLine: number | null;
 }
 
 export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
 
-/** Returns the property that a model is checked for. The term is English in every language. */
+/** Names the consistency property that is checked for this data model. The name is never translated. */
 function propertyOf(model: string): string {
   if (model === 'causal') return 'causally consistent';
   return model === 'list-append' || model === 'rw-register'

@@ -1,4 +1,4 @@
-/** The labels of the buttons that open panels, by panel id. They are small, so all languages load together. */
+/** The labels of the buttons that open panels, by panel id. The text is short, so all languages load together. */
 import type { Language } from '../load.ts';
 
 export interface PanelLabel {

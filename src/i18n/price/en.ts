@@ -10,7 +10,7 @@ export interface DailyPrice {
   readonly wasCut: boolean;
 }
 
-/** Formats `micros`, omitting the unit if the preceding text `first` ends with the same one. */
+/** Formats the second of two durations in a sentence, omitting its unit if `first` has the same unit. */
 function after(first: string, micros: number): string {
   const [number = '', unit] = duration(micros).split('\u00a0');
   return first.endsWith(`\u00a0${unit}`) ? number : `${number}\u00a0${unit}`;

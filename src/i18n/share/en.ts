@@ -32,7 +32,7 @@ const written = (it: ValueNounsEn) => ({
   tooLarge:
     'This run is too large for a link. Send it as a file: whoever opens it under “Open a link or a file” sees the same run.',
 
-  /** Notes that say who can open a link or QR code. They are shown beside it. */
+  /** Notes shown beside a share link or QR code, saying who can open it. */
   reach: {
     network: (p: { address: string }) =>
       `Opens on the same network as this computer, at ${p.address}.`,

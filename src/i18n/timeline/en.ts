@@ -53,7 +53,7 @@ const written = (it: ValueNounsEn) => ({
   futures: 'Branches',
   onlyOne:
     'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
-  /** Announces a new branch. `missing` lists the old branch's later interventions, which the new one drops. */
+  /** Announces a new branch of the run. `missing` lists the later interventions that the branch leaves out. */
   forked: (p: { at: number; missing: readonly string[] }) =>
     `A new branch begins at ${exactMoment(p.at)}${p.missing.length > 0 ? `, without ${list(p.missing, 'and')}` : ''}. The one before is kept.`,
   onScreen: 'On screen',
@@ -129,7 +129,7 @@ const written = (it: ValueNounsEn) => ({
     end: 'End comparison',
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
-    /** The map label for a replica's value in the compared timeline branch ("there"), shown if that value differs. */
+    /** When two timeline branches are compared, labels a replica with its value in the other branch, if different. */
     copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
     copyNone: 'there nothing',
   },

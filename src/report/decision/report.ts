@@ -21,7 +21,7 @@ import type { WordedNote, MeasuredGrid } from './text.ts';
 export interface ReportExtras {
   readonly language: Language;
   readonly warnings: readonly WordedNote[];
-  /** The comparison's inputs (a `Decision`), encoded as a link's query value. */
+  /** The comparison's inputs (a `Decision`), encoded as the value of a URL query parameter. */
   readonly encoded: string;
   readonly load: LoadPoints | null;
 }

@@ -147,7 +147,7 @@ export function recommendationText(
   };
 }
 
-/** Table rows that show how each consistency level fares on the recommendation's three criteria. */
+/** One table row per consistency level: whether it meets the requirements, its downtime and its write latency. */
 export const stepRows = (
   text: DecideMessages,
   { plan, recommendation }: MeasuredGrid,

@@ -133,13 +133,13 @@ export function kpiCell({ says }: Wording, name: KpiName, { kpis }: Incident, ta
 
 export const KPI_NAMES = Object.keys(KPIS) as KpiName[];
 
-/** Maximum length of a printed link; a longer one would take more paper than the report. */
+/** Maximum length of the share link in a printed report. A longer URL would take more paper than the report. */
 const LINK_MAX = 600;
 
 export interface IncidentFacts {
   readonly language: string;
   readonly system: string;
-  /** The name of the run's mode or strategy. */
+  /** The name of the run's mode or settings preset. */
   readonly setup: string;
   readonly seed: number;
   readonly incident: Incident;

@@ -59,7 +59,7 @@ export class Autosave {
     return opened?.ok ? opened.link : null;
   }
 
-  /** Saves the session. `fragmentOf` builds the current run's link; pass null during the guided intro. */
+  /** Saves the session. `fragmentOf` encodes the run as a URL fragment; pass null during the guided intro. */
   save(
     state: State,
     openingSeen: boolean,
@@ -67,7 +67,7 @@ export class Autosave {
   ): void {
     const features = fragmentOf && this.ports.workshop.now();
     if (fragmentOf && !features) {
-      // The link encoder has not loaded yet, so start loading it and keep the previously saved run.
+      // The share link encoder has not loaded yet. Start loading it, and keep the previously saved run for now.
       this.ports.workshop.load().catch(() => undefined);
       const { fragment, playhead } = this.last;
       this.write({ ...savedFrom(state, openingSeen, fragment), playhead });
@@ -90,8 +90,8 @@ export class Autosave {
   }
 
   /**
-   * Stores the run as text if it is too large for a link, and otherwise clears the stored text. Text that another
-   * browser tab stored is overwritten only if this tab's run has changed (`moved`).
+   * Stores the run as text if it is too large for a share link, and otherwise clears the stored text. Overwrites
+   * another tab's text only if this tab's run has changed (`moved`).
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;

@@ -7,7 +7,7 @@ interface Entry {
   readonly run?: number;
   /** True if the guided intro, which has no URL of its own, was playing at this entry. */
   readonly opening?: boolean;
-  /** Number of open overlays that survive page navigation, such as the side-by-side and presenter views. */
+  /** How many of the open overlays (e.g. presenter view) stay open when the user goes to another page. */
   readonly lasting?: number;
 }
 
@@ -22,7 +22,10 @@ function nextNumber(): number {
   return lastNumber;
 }
 
-/** Call after navigation. Returns what changed since the previous history entry, or 'link' if a link was followed. */
+/**
+ * Call after navigation. Returns 'link' for a new history entry, or else what differs from the entry just left.
+ * 'opening' means that the user returned to the guided intro.
+ */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
   const isNew = entry().visit === undefined;
@@ -40,7 +43,7 @@ function push(address: string | undefined, same: Pick<Entry, 'run'>): void {
   syncHistoryEntry();
 }
 
-/** Pushes an entry for a new run, so that Back returns to the previous one. */
+/** Adds a browser history entry for a new run, so that Back returns to the previous run. */
 export function pushRunEntry(address?: string, opening = false): void {
   history.replaceState({ ...entry(), opening }, '');
   push(address, {});
@@ -52,7 +55,7 @@ export function visitPage(address: string): void {
   push(address, run === undefined ? {} : { run });
 }
 
-/** Sets the current history entry's URL to a run's link, and marks the entry as no longer showing the guided intro. */
+/** Sets the current history entry's URL to a share link, and clears the entry's guided intro flag. */
 export function replaceEntryUrl(address: string): void {
   history.replaceState({ ...entry(), opening: false }, '', address);
 }

@@ -52,7 +52,7 @@ class Application implements App {
   /** The OS's reduced-motion preference. The guided intro may temporarily override it in the store. */
   private reducedMotion: boolean;
   private drawing = false;
-  /** True once a run has been chosen, from saved state, a link or a user action. */
+  /** True once a run has been chosen, from saved state, a share link or a user action. */
   private begun = false;
   private sinceSaveMs = 0;
   /** True if the run or play state has changed since the last save. */
@@ -117,7 +117,7 @@ class Application implements App {
     this.store.subscribe((now, before) => {
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
         this.session.attend(now);
-      // A reload restores from the URL, so save at once when a field that the URL encodes changes.
+      // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
       if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.unsaved = true;
     });
   }
@@ -131,7 +131,7 @@ class Application implements App {
     const nothingSaved = !this.openingSeen || this.autosave.saved.fragment === null;
     if (fragment === '' && nothingSaved) this.begin(null, '');
     else {
-      // The code that decodes the linked or saved run is still loading. Hide the metrics until it is ready.
+      // Hide the metrics until the code that decodes a share link or saved run has loaded.
       this.patch({ replaying: 'blank' });
       this.features.with(
         (features) => this.begin(features, fragment),
@@ -154,7 +154,7 @@ class Application implements App {
     else if (!this.openingSeen && !embedded && !panel) {
       const { notice } = this.state;
       this.director.start(OPENING_SEED);
-      // Starting the guided intro clears all notices, so restore the one about an invalid link.
+      // Starting the guided intro clears all notices, so restore any notice about an invalid share link.
       this.patch({ notice });
     } else {
       const left = features && this.autosave.lastSession(features);
@@ -176,7 +176,7 @@ class Application implements App {
   };
 
   private readonly tick = (elapsedMs: number): void => {
-    // Skip this tick if a newly selected run needs time to paint, or if the tab was hidden or stalled.
+    // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
     if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
     const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
     this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
@@ -207,7 +207,7 @@ class Application implements App {
 
   readonly save = (): void => {
     this.sinceSaveMs = 0;
-    // If playback is paused and the worker has not caught up, save again later: the link's trace hash is not known yet.
+    // If paused while the worker is still catching up, save again later: the trace hash for the URL is not known yet.
     this.unsaved = !this.state.playing && !this.session.settled;
     const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
     this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
@@ -248,7 +248,7 @@ class Application implements App {
     this.replays.forget();
     const { title, lock, lesson } = link;
     this.patch({ playing: false, panel: null, title, lock, lesson, sent: null });
-    // Stamp the run with the current engine revision, whichever one created the link.
+    // Use the current engine revision, even if another revision created the share link.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
     this.linkRestore.expect(link, run);
     this.replays.show('run', { run, parked: [] }, link.playhead, { keep, blank: true });
@@ -334,14 +334,14 @@ class Application implements App {
         typeof scenario === 'string'
           ? this.openScenario(scenario)
           : this.openScenario(scenario.name, { scenario, settings: [] }),
-      // Wait for `features` to load: its URL encoder is needed to save the current run in the browser history.
+      // Wait for the lazy-loaded URL encoder, which is needed to save the current run in the browser history.
       openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
       afterActions: (then) => this.replays.later(then),
       beginEntry: () => this.autosave.turn(),
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // If the guided intro was rewound to show a violation, Play returns to the previous playback position.
+        // While the guided intro is rewound to show a violation, Play first returns to where playback had reached.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },
@@ -362,7 +362,7 @@ class Application implements App {
       anotherSeed: () => this.replays.anotherSeed(),
       openPanel: (panel, operations) => {
         const show = (): void => this.patch({ panel, listed: operations ?? [] });
-        // Clear an intervention's notice, which would cover the panel. Undo remains in the toolbar.
+        // Dismiss a notice about an intervention, since it would cover the panel. The toolbar still offers Undo.
         if (panel !== null && this.state.notice?.intervention) this.patch({ notice: null });
         if (panel === 'share') this.features.with(show);
         else show();

@@ -32,7 +32,7 @@ export class IdlePause {
       (...all: unknown[]) => {
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // Opening a link ends the idle pause without resuming playback, because the link says whether to play.
+        // A share link says whether to play, so opening one ends the idle pause without resuming playback.
         if (name === 'openLink') this.paused = false;
         return act(...all);
       },

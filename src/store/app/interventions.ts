@@ -73,7 +73,7 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // If the user healed a link while viewing an earlier time, resume playback so that the replicas can reconnect.
+    // After a repair at an earlier point on the timeline, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -107,7 +107,7 @@ export class InterventionController {
     if (this.parts.director.playing) return;
 
     if (!this.mayActNow(() => this.intervene(intervention))) return;
-    // Clear the old notice, whose Undo would now target this intervention, and the shared-link banner.
+    // Clear the share link banner and the old notice. That notice's Undo would now undo the wrong intervention.
     this.patch({ notice: null, sent: null });
     if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
   };
@@ -131,7 +131,7 @@ export class InterventionController {
 
   readonly cut = (fibres: readonly string[], where?: readonly number[]): void => {
     if (fibres.length === 0) return;
-    // Runs store only integers, so round the cut position to per mille.
+    // A run can hold only integers, so round the cut's position to thousandths of the link's length.
     const at = where?.length === fibres.length ? { where: where.map(perMille) } : {};
     if (this.parts.director.playing) {
       this.patch({ notice: null });
@@ -172,8 +172,8 @@ export class InterventionController {
   }
 
   /**
-   * Returns a parameter for the notice shown after a repair: `storm` is 1 if a storm (temporary delay and loss) is
-   * active. The notice mentions it because a repair does not end a storm.
+   * Returns the repair notice's `storm` parameter: 1 if a storm (temporary delay and loss) is active. The notice
+   * mentions the storm because a repair does not end it.
    */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };

@@ -14,9 +14,9 @@ export class LinkRestore {
   private readonly session: RunSession;
   private readonly features: () => LazyFeatures | null;
   private readonly skipped: SkippedRequests;
-  /** The link being opened and the run created from it. */
+  /** The share link being opened, and the run created from it. */
   private pending: { readonly link: LinkContent; readonly run: Run } | null = null;
-  /** True if the pending link restores the user's own position after a reload. */
+  /** True if the run being loaded is the user's own, restored after a page reload. */
   private isReload = false;
 
   constructor(store: StoreApi<State>, session: RunSession, features: () => LazyFeatures | null) {
@@ -33,17 +33,17 @@ export class LinkRestore {
     this.session.lookAt(link.shown);
   }
 
-  /** Marks the pending link as a restored session, so that a "restored" notice is shown once it loads. */
+  /** Marks the run being loaded as the user's previous session, so that a "restored" notice is shown. */
   markRestored(): void {
     this.isReload = true;
   }
 
-  /** Marks the link as shared by someone else, which shows a banner until the user plays or dismisses it. */
+  /** Marks the run as shared by someone else, which shows a banner until the user presses play or dismisses it. */
   markShared(): void {
     this.store.setState({ sent: this.pending?.run ?? null });
   }
 
-  /** Applies the browser's language, or else the link's. `languages` is empty when the app is embedded. */
+  /** Applies the browser's language, or else the share link's. `languages` is empty when the app is embedded. */
   applyLanguage(languages: readonly string[]): void {
     const language = preferredLanguage(languages) ?? this.pending?.link.language;
     if (language) this.store.setState({ language });
@@ -61,8 +61,8 @@ export class LinkRestore {
   }
 
   /**
-   * Once an opened link has been replayed, warns if the result differs from the sender's, and starts playback if the
-   * link asks for it.
+   * Once a share link's run has been replayed, warns if the result differs from the sender's, and starts playback if
+   * the share link asks for it.
    */
   check(): void {
     const { store, session, pending } = this;
@@ -72,7 +72,8 @@ export class LinkRestore {
     const { link, run } = pending;
     this.pending = null;
     const state = store.getState();
-    // Compare the replay with what the link's sender saw, unless the user has moved the playhead or changed the run.
+    // Compare the replay with what the share link's sender saw, unless the user has moved the playhead or changed the
+    // run.
     const sent = state.run === run && session.playhead === link.playhead;
     const notice = sent && this.features()?.replayNotice(link, state);
     if (notice) session.say(notice);

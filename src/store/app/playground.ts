@@ -14,7 +14,10 @@ const carriedFrom = (state: State): Partial<Run> => ({
   settings: state.run.settings.filter(({ path }) => /^crowd\.(?:size|balance)$/.test(path)),
 });
 
-/** Returns a function that opens the playground. Call it only once the link encoder has loaded. */
+/**
+ * Returns a function that opens the playground (free play). Call that function only after the URL encoder has loaded,
+ * so that the current run can be saved in the browser history.
+ */
 export function playgroundOpener(
   { store, actions }: Pick<App, 'store' | 'actions'>,
   openStage: (scenario: string, carried?: Partial<Run>) => void,

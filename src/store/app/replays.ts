@@ -20,7 +20,7 @@ export interface ReplayPorts {
   /** The compared runs, or null if none were ever opened. */
   readonly beside: () => ComparisonRuns | null;
   readonly withWorkshop: (then: (features: LazyFeatures) => void) => void;
-  /** The background simulator of other modes; undefined until its code has loaded. */
+  /** Simulates the run in other modes in the background. Undefined until its code has loaded. */
   readonly prefetch: () => ModePrefetcher | undefined;
   readonly save: () => void;
 }
@@ -107,7 +107,7 @@ export class Replays {
   private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
     const { store, session } = this.ports;
     const { reducedMotion, scenario, slice } = this.state;
-    // Skip the rewind animation if there is background traffic, because the charts then show the change.
+    // With background traffic, skip the rewind animation: the charts already show the effect of the change.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
     const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_MS;
     const { playhead, frontier } = this.version();
@@ -116,7 +116,7 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // Save now if the run is still loading. A prefetched run is saved later, so as not to delay painting it.
+    // Save now only if the run is still loading. For a prefetched run, saving would delay the first paint.
     if (this.busy) this.ports.save();
   }
 
@@ -226,7 +226,7 @@ export class Replays {
     const { store, session } = this.ports;
     store.setState({ notice: null });
     if (lock !== 'none') {
-      // A run opened from a read-only (locked) link keeps its interventions and simply plays again.
+      // A run opened from a locked share link keeps its interventions and simply plays again.
       session.seek(CURTAIN);
       store.setState({ playing: true });
       return;

@@ -1,12 +1,12 @@
-/** Notifies the user of requests that were never sent, as the playhead passes them. */
+/** Shows a notice when playback passes a request that was never sent because its client was busy. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { State } from '../state/state.ts';
 
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
   /**
-   * The number of skipped requests reported to the user so far. Null turns reporting off; it is on only for runs opened
-   * from a file or link.
+   * The number of skipped requests reported to the user so far. Null if reporting is off. It is on only for runs opened
+   * from a file or share link.
    */
   private reported: number | null = null;
 

@@ -20,7 +20,7 @@ const NOTHING: TimelineResults = {
 };
 
 const BETWEEN_MARKS: Micros = 1_000_000;
-/** Simulated time (µs) between refreshes of a branch comparison while playing. Shortened in slow motion. */
+/** Simulated µs between updates of the comparison with an alternative run during playback. Less in slow motion. */
 const WHILE_PLAYING: Micros = 500_000;
 
 /** Requests that must wait for an in-flight intervention, because they depend on its result. */
@@ -51,7 +51,7 @@ export class TimeMachine {
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
   private readonly wanted = new WantedReadings();
-  /** The most recently shifted intervention, at its new time, and the run that resulted. */
+  /** The intervention that the user last moved to another time, and the run that resulted. */
   private shifted: { readonly act: Intervention; readonly run: Run } | null = null;
   /** The playback position at which the run was last compared with another branch, or -1 if it has not been. */
   private comparedAt: Micros = -1;
@@ -201,8 +201,7 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // If the user has just intervened, cancel pending jumps to other events, so that the intervention applies at the
-    // displayed time.
+    // If the user has just intervened, cancel pending steps, so that the intervention applies at the displayed time.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);
@@ -290,7 +289,7 @@ export class TimeMachine {
     this.go({ kind: 'compare', branch: this.state.branches.at(-1)?.id ?? null });
   }
 
-  /** Adds an intervention, then shows the run at the furthest time played, but no earlier than the intervention. */
+  /** Adds an intervention, then seeks to its time or to the furthest time played, whichever is later. */
   private again(intervention: Intervention): void {
     const { run, parked, frontier } = this.state;
     const interventions = [...run.interventions, intervention].toSorted((a, b) => a.at - b.at);

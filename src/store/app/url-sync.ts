@@ -16,7 +16,7 @@ function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
   const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
-  // Keep the value of the page's query parameter, as in `glossary=quorum`. If there is no value, write only the name.
+  // If the URL already has a value for `page` (e.g. `glossary=quorum`), keep it. Otherwise use the bare parameter name.
   const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
@@ -34,8 +34,8 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     turn: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
-      // Add a history entry only if Back can restore this run. Outside the intro, an empty fragment means that the run
-      // is too large for a URL.
+      // Add a history entry only if Back can restore this run: it is the guided intro, or it fits in the URL. The
+      // fragment is empty if the run is too large.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },
   };
@@ -62,13 +62,13 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
   };
   const reopen = (fragment: string, isFollowed: boolean): void => {
     actions.openLink(fragment);
-    // Show the shared-link banner only if the user opened a link, not after Back or Forward to their own run.
+    // Show the shared-run banner only if the user opened a share link, not after Back or Forward.
     if (!isFollowed) actions.playSent(false);
   };
-  // Use `popstate` because it fires immediately, even for a followed link, before autosave can overwrite the new URL.
+  // Use `popstate`: it fires at once, even when a link is followed, so autosave cannot overwrite the new URL first.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
-    // After Back or Forward, the URL may hold an old playback position even if the app is unchanged. Saving updates it.
+    // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.
     if (changed === 'nothing') app.save();
     else if (changed === 'page') restore(app.save, page);
     else if (changed === 'opening') restore(actions.startOpening, page);

@@ -93,12 +93,12 @@ export class ComparisonRun implements App {
         this.shownAt = frame.time;
         this.seekMs = 0;
         this.view.frames.latest = frame;
-        // Once a new run has loaded, publish the state held back for it, so that it appears with the first frame.
+        // A new run has finished loading: publish the state updates buffered meanwhile, together with its first frame.
         if (ended) this.publish(ended.held);
         this.view.frames.notify(frame);
         this.measure();
       },
-      // Handle only metric results, since history and branch queries are sent only to the main run.
+      // A side-by-side run is only ever queried for metrics, so ignore other kinds of result.
       onFound: (found) => {
         if (found.kind !== 'readings') return;
         this.measured = { readings: found.values, cases: found.cases };
@@ -114,7 +114,8 @@ export class ComparisonRun implements App {
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
-      // Event log and inspector data come with a frame, so tell the worker what is open and request the frame again.
+      // The event log and inspector get their data with each frame. Tell the worker which of them is open, and request
+      // the current frame again.
       this.view.client.attend({ feed: panel === 'feed', inside: panel === 'inspector' });
       this.view.settledAt = -1;
       this.store.setState({ feed: null, inside: null });
@@ -213,14 +214,14 @@ export class ComparisonRun implements App {
   }
 
   /**
-   * Updates this compared run's store with its worker's results and the main store's shared state. After a new run is
-   * loaded, its results are held back until its first frame arrives.
+   * Updates this compared run's store from its worker and from the main store. A newly loaded run's results are
+   * withheld until its first frame arrives.
    */
   publish(held: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // False while the user has rewound and playback has not yet caught up with the time they left.
+    // True unless the user has rewound and playback has not yet returned to the time they left.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

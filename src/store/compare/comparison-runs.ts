@@ -1,4 +1,4 @@
-/** Manages side-by-side runs. They share one playhead, which waits for the slowest, and the same interventions. */
+/** Manages side-by-side runs, which share their interventions and a playhead that waits for the slowest run. */
 import { isSameRun } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Checks whether an intervention that changed nothing in the main run affects a compared run. If so, applies it to
-   * all runs; if not, calls `otherwise`. Returns false if no check was started.
+   * Tries an intervention on the compared runs after it had no effect on the main run. If it affects one, applies it to
+   * all runs; if not, calls `otherwise`. Returns false if nothing was tried.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;
@@ -193,7 +193,7 @@ export class ComparisonRuns {
     };
     return {
       ...actions,
-      // Allowed even on a read-only link, whose recipient may choose which modes to compare.
+      // Allowed even from a read-only share link, whose recipient may still choose which modes to compare.
       setMode: (mode) => {
         const { run, parked, scenario } = compared.store.getState();
         change(switched(run, mode, parked, scenario.shown));

@@ -15,14 +15,14 @@ interface Battery {
 
 /** The battery level that counts as low: the default threshold of Chrome's Energy Saver. */
 const LOW_BATTERY = 0.2;
-/** The device counts as overloaded if frames take longer than this. It lies between 17 ms (60 fps) and 33 ms (30 fps). */
+/** Frames slower than this mean that the device is overloaded. Between 60 fps (17 ms) and 30 fps (33 ms). */
 const SLOW_FRAME_MS = 25;
 /** Weight of each frame in the moving average of frame time. */
 const WEIGHT = 0.1;
 /** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * Requirements for simulating one or two extra modes in the background: the minimum CPU cores under `light` and `heavy`
+ * Requirements for simulating one or two extra modes in the background: the minimum CPU cores under `light` or `heavy`
  * traffic, and the maximum `operations` in the history (1 KB each).
  */
 const NEEDS = [
@@ -34,8 +34,8 @@ export class PowerBudget {
   private readonly device: Device;
   private battery: Battery | null = null;
   /**
-   * The average time per animation frame. It starts at a value that counts as slow, so that no background simulation
-   * starts before the battery status is known.
+   * Moving average of the frame time. It starts high, to hold off background simulations until the battery status is
+   * known.
    */
   private frameMs = 2 * SLOW_FRAME_MS;
 
@@ -63,7 +63,7 @@ export class PowerBudget {
     return isLow || device.connection?.saveData === true;
   }
 
-  /** True while frames are slow. Background runs that the dashboard does not chart are paused meanwhile. */
+  /** True while the frame rate is low. Prefetched runs are then paused, unless the dashboard charts them. */
   get strained(): boolean {
     return this.frameMs > SLOW_FRAME_MS;
   }

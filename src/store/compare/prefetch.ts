@@ -1,6 +1,6 @@
 /**
  * Simulates the current run in the other consistency modes in background workers, so that switching mode is instant.
- * One of them also feeds the dashboard's comparison line.
+ * The dashboard also plots one of these modes for comparison.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { SECOND } from '../../engine/internal.ts';
@@ -17,18 +17,18 @@ import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
 /**
- * Prefetch other modes only if replaying the run takes at least this long. The mode that the dashboard plots for
- * comparison is always prefetched.
+ * Simulate other modes in advance only if replaying the run takes at least this long. The exception is the mode that
+ * the dashboard plots for comparison.
  */
 const WORTH_MS = 200;
-/** Approximate operations per batch sent to the main thread. Larger batches would delay a frame. */
+/** Roughly how many operations to send to the main thread at a time. More would delay a frame. */
 const PART_OPERATIONS = 2500;
 /** Animation frames reserved for painting after switching to a prefetched run: one to draw, one to rasterize. */
 const PAINT_FRAMES = 2;
 /** The delay before trying again to prefetch a run, after the code that it needs failed to download. */
 const RETRY_MS = 10_000;
 
-/** True if a single healthy run is on screen, outside the guided intro. Only then are other modes prefetched. */
+/** True if one run is on screen, with no guided intro and no fatal error. Only then are other modes prefetched. */
 const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
   openingStep === null && comparedRuns.length === 0 && trouble === null;
 
@@ -69,7 +69,7 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.prefetched = (checkpoint) => this.swap(checkpoint);
-    // Keep the chart data of the unselected mode in step with the store, to avoid an extra render.
+    // The charts also show another mode's metrics. Refresh those on every store change, to avoid an extra render.
     store.subscribe(() => this.publish());
   }
 
@@ -173,8 +173,8 @@ export class ModePrefetcher {
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // No background worker has the new run. Load it in one anyway if the old run (`left`) is still needed for
-    // comparison, so that the old run need not be simulated again.
+    // The new run was not prefetched. If the old run (`left`) is still needed for comparison, load the new one in a
+    // background worker, so that the old one need not be simulated again.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -189,8 +189,8 @@ export class ModePrefetcher {
     if (!host) return false;
     const { client } = host;
     const { watching, focus } = shown;
-    // The prefetched frame can be shown at once only if it is about the key being viewed, and neither the event log nor
-    // the inspector is open. It has no data for those two panels.
+    // Show the prefetched frame at once only if it is for the key being viewed. The event log and the inspector must
+    // also be closed, since the frame has no data for them.
     const isComplete = !watching.feed && !watching.inside && focus === client.focus;
     const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);

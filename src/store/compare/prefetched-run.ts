@@ -11,8 +11,8 @@ import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
 /**
- * Real time between updates of a prefetched run during playback. Just over the worker's 200 ms interval between run
- * summaries.
+ * How often a prefetched run is updated during playback, in real time. Slightly longer than the 200 ms between the
+ * worker's run summaries.
  */
 const FOLLOW_MS = 215;
 
@@ -29,7 +29,7 @@ export class PrefetchedRun {
   /** The simulated time of the worker's latest frame. `settled` is true once its run summary has arrived too. */
   private reached = { time: 0, settled: false };
   private playhead: Micros = 0;
-  /** True if the latest request to the worker was for the playhead's time, not for an earlier catch-up step. */
+  /** True if the worker was last asked to simulate all the way to the playhead, not just part of the way. */
   private isNear = false;
   private sinceCaughtUpMs = Infinity;
 
@@ -114,7 +114,7 @@ export class PrefetchedRun {
     return isSameSoFar ? latest.slice : null;
   }
 
-  /** Returns null unless a complete snapshot of this run at this time is available. */
+  /** Returns the prefetched snapshot of `run` at `time`, or null if it is missing or incomplete. */
   pictureOf(run: Run, time: Micros): PrefetchedSnapshot | null {
     const { scenario, slice, frame, outlook } = this.picture;
     const { reached, target } = this;

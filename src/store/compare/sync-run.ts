@@ -1,4 +1,4 @@
-/** Applies the main run's changes to a compared run, except for the mode and service settings, which are per run. */
+/** Applies the main run's changes to a compared run. Each run keeps its own mode and service settings. */
 import { STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Intervention, Run } from '../../engine/index.ts';
 
@@ -15,7 +15,7 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // If this run's strategy differs from the main run's, keep it: the user is comparing the two strategies.
+  // If this run and the main run use different settings presets, the user is comparing them, so keep both.
   const isCompared = (path: string): boolean =>
     path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(
@@ -42,8 +42,8 @@ const without = (
   acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
 
 /**
- * Applies a change in the main run's interventions (from `before` to `now`) to a compared run's interventions (`own`).
- * Adding an intervention discards all later ones.
+ * Mirrors an edit of the main run's interventions (`before` to `now`) in a compared run's list (`own`). If the edit
+ * adds an intervention, all later ones in `own` are discarded.
  */
 export function syncInterventions(
   own: readonly Intervention[],

@@ -6,8 +6,8 @@ import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts'
 import type { FlowTable } from '../../engine/internal.ts';
 
 /**
- * The services that share `key`. Only payment addresses and keys passed between services are shared; any other key
- * belongs to service `id` alone.
+ * Returns the services in which `key` means the same thing as in service `id`. This is just `id`, unless the key is a
+ * payment address or is passed in calls between services.
  */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
   const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));
@@ -54,7 +54,7 @@ export function limitsNaming(
 
 type Call = FlowTable['calls'][string];
 
-/** Returns the draft with `now` applied to each service call in its custom multi-step payments. */
+/** Maps every service call in the draft's custom multi-step payments through the function `now`. */
 export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
   const each = <T>(all: Readonly<Record<string, T>>, change: (one: T) => T) =>
     Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));

@@ -11,7 +11,7 @@ const same = (a: readonly string[], b: readonly string[]): boolean =>
 /** One side of a partition. The smallest side is the one considered cut off. */
 export interface CutSide {
   readonly hosts: readonly string[];
-  /** Index of the entry in the partition's `groups` that names this side, or null if it is named after its sites. */
+  /** Index of this side's name in the partition's `groups`, or null if the side is named after its sites. */
   readonly group: number | null;
 }
 
@@ -25,7 +25,7 @@ export function cutSides(draft: Scenario, { fibres, groups }: NamedCut): CutSide
     .sort((a, b) => a.hosts.length - b.hosts.length);
 }
 
-/** Sets a side's name; '' reverts to labelling it by its sites. */
+/** Names one side of a partition. An empty name restores the default label, which is made from the side's sites. */
 export function withSideName(cut: NamedCut, { hosts, group }: CutSide, name: string): NamedCut {
   const named = { name, hosts: [...hosts] };
   if (group === null) {
@@ -39,7 +39,7 @@ export function withSideName(cut: NamedCut, { hosts, group }: CutSide, name: str
 const isSide = (group: Group, sides: readonly CutSide[]): boolean =>
   sides.some(({ hosts }) => same(hosts, group.hosts));
 
-/** Gives each new side the name of the old group with which it shares the most hosts. */
+/** When a partition's sides change, gives each new side the name of the old side that shares the most hosts with it. */
 function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Group[] {
   const pairs = groups
     .flatMap((group) => sides.map((side) => ({ group, side })))
@@ -78,8 +78,8 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
 }
 
 /**
- * Creates a named partition that isolates one site: the first that has hosts and no partition named after it. Null if
- * the draft has no links.
+ * Creates a partition that isolates one site and is named after it. Picks the first site that has hosts and no such
+ * partition yet. Null if the draft has no links.
  */
 export function newCut(draft: Scenario): NamedCut | null {
   const taken = new Set(draft.cuts.map(({ id }) => id));

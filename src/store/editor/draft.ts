@@ -38,10 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/**
- * Names the case study fields from which items were dropped. An item is dropped if it refers to something that the
- * draft no longer has.
- */
+/** Lists the case study's fields that lost items. An item is dropped if it refers to something no longer in the draft. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -57,7 +54,7 @@ export const draftWarnings = (
   problems: readonly Problem[],
 ): readonly ScenarioWarning[] => (problems.length === 0 ? scenarioWarnings(draft) : []);
 
-/** The draft as file content, indented unless that would exceed the size limit for reading. */
+/** The draft as file content. It is indented, unless that would make the file too large to load again. */
 export function draftText(draft: Scenario): string {
   const own = typeof draft.system === 'object' && systemOf(draft);
   if (own) return systemText(own.record);
@@ -76,7 +73,7 @@ export type ReadDraft =
   | { readonly ok: true; readonly draft: Scenario }
   | { readonly ok: false; readonly notice: Notice };
 
-/** Parses a saved draft that may still have validation errors. Returns null if the text is not one. */
+/** Parses a saved draft, allowing validation errors. Returns null if the text is not a draft. */
 export function unfinishedDraft(text: string): Scenario | null {
   const read = text.length > LIMITS.text ? null : readJson(text);
   if (!read?.ok) return null;
@@ -99,7 +96,7 @@ export async function readDraft(file: TextFile): Promise<ReadDraft> {
   return { ok: false, notice: { key: 'file', parameters: { kind: 'damaged', field: '' } } };
 }
 
-/** Sites of the built-in scenarios, excluding racks and banks. */
+/** Sites of the built-in scenarios, except banks (`bank-…`) and numbered racks within a city. */
 export function knownPlaces(): readonly Site[] {
   const places = new Map<string, Site>();
   for (const { sites } of BUILT_IN) {

@@ -32,7 +32,10 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly store: StoreApi<Editing>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
-  /** Applies a `change` that removes the item at path `item`. Counts the dependent items removed with it in `took`. */
+  /**
+   * Applies `change`, which removes the item at path `item`. Records in the store's `took` field how many dependent
+   * items were removed too.
+   */
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly leave: () => void;
@@ -155,8 +158,8 @@ const editors = new WeakMap<App, Editor>();
 const alike = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /**
- * Returns the app's scenario editor. If its draft has no edits since it was last run, the draft is first replaced by
- * the current run's scenario. The user can undo that replacement.
+ * Returns the app's scenario editor. Unless the draft has edits that have not been run yet, it is reset to the current
+ * run's scenario. The reset can be undone.
  */
 export function editorOf(app: App): Editor {
   const running = draftFromRun(app.store.getState().run) ?? smallDraft();

@@ -1,4 +1,4 @@
-/** Draft edits are immutable. Renames update all references and removals cascade, so no reference dangles. */
+/** Edits to a draft scenario, each returning a copy. Renames and removals cascade, so no reference dangles. */
 import { withRenamedInSystem } from '../../engine/internal.ts';
 import { parseSetPath, setPath } from '../../engine/index.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../engine/index.ts';
@@ -205,7 +205,8 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // `hosts` lists Raft voters. To keep the list non-empty, replace each deleted host with `entry.host`.
+      // `hosts` lists the voters under the new Raft leader. Replace a deleted voter with that leader, so that the list
+      // is never empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

@@ -22,7 +22,7 @@ export function namePath(draft: Scenario, entity: DraftEntity): string {
   return `${LISTS[entity.what]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
 }
 
-/** Renames a site, along with the hosts, links, region and cuts that are named after it. */
+/** Renames a site, along with the hosts, links, region and predefined partitions named after it. */
 function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   const after = (name: string): string =>
     `-${name}-`.replace(`-${from}-`, () => `-${to}-`).slice(1, -1);
@@ -95,8 +95,8 @@ export interface DraftRevision {
 }
 
 /**
- * Retries the user's invalid renames (`strays`) after an edit. Applies those that are now valid, and drops those whose
- * target was removed.
+ * Retries the renames that were rejected earlier (`strays`), since an edit may have made them valid. A rename whose
+ * item no longer exists is dropped.
  */
 export function applyValidNames({ draft, strays }: DraftRevision): DraftRevision {
   let now = draft;

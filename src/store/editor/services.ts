@@ -1,4 +1,7 @@
-/** Immutable edits of a draft's services. Clients move to another host or wallet when theirs is removed. */
+/**
+ * Immutable edits of the services in a draft scenario. If a client's host or wallet is removed, the client gets
+ * another.
+ */
 import { keyActForms, checkChange } from '../../engine/index.ts';
 import type {
   ClientRequest,
@@ -232,14 +235,14 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Copies the record with one key renamed in place. Order matters, because the UI shows the first service. */
+/** Returns a copy with one key renamed. Key order is kept, because the UI shows the first service. */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),
   );
 }
 
-/** Renames a service, including the `bank:customer` addresses that start with its name. */
+/** Renames a service, and also the keys that have its name as a prefix (`<service>:<customer>`). */
 export function withServiceName(before: Scenario, from: string, to: string): Scenario {
   const now = (key: string): string =>
     key.startsWith(`${from}:`) ? to + key.slice(from.length) : key;
@@ -267,7 +270,7 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
 export function withServiceOf(draft: Scenario, client: string, service: string): Scenario {
   const moved = draft.clients.map((each) => (each.id === client ? { ...each, service } : each));
   const serviceOf = new Map(moved.map((each) => [each.id, each.service]));
-  // A client can only follow another client of the same service.
+  // A client that reads back another client's writes (`follows`) must use the same service as that client.
   const clients = moved.map((each) =>
     follower(each, (id) => (serviceOf.get(id) === each.service ? id : null)),
   );

@@ -1,4 +1,4 @@
-/** Keeps a draft's strategies valid when entities that their settings name are renamed or removed. */
+/** Updates a draft scenario's strategies when a site, host or other entity is renamed or removed. */
 import { MODES } from '../../engine/index.ts';
 import type { Scenario, Setting } from '../../engine/index.ts';
 import { KEYED_BY_HOST } from './service-hosts.ts';
@@ -29,7 +29,10 @@ const NAMING: Readonly<Partial<Record<string, List>>> = {
 const fieldOf = (steps: readonly string[]): string =>
   steps.findLast((step) => !/^\d+$/.test(step)) ?? '';
 
-/** Replaces each strategy setting with what `now` returns. Removes strategies left empty, and references to them. */
+/**
+ * Rewrites the strategies (named lists of settings), replacing each setting with what `now` returns. Removes any
+ * strategy left empty, and the references to it.
+ */
 export function mapStrategySettings(
   draft: Scenario,
   now: (setting: Setting, all: readonly Setting[]) => readonly Setting[],
@@ -104,8 +107,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The rename must not give the item a new setting. So unless the item already had this setting, expand the wildcard
-    // into explicit settings for the other matching items.
+    // After the rename, the wildcard would start to match this item. Unless the item already has the same setting,
+    // replace the wildcard with explicit settings for the other matches.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -118,7 +121,10 @@ export function keepPrefixTargets(
 export const longestPrefix = (prefixes: readonly string[], key: string): string | undefined =>
   prefixes.filter((prefix) => key.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
 
-/** Updates strategies for a key that is renamed, or removed if `to` is null. `draft` still has the old key. */
+/**
+ * Updates the scenario's setting presets (`strategies`) when a key is renamed, or removed if `to` is null. `draft`
+ * still has the old key.
+ */
 export function renameKeyInStrategies(
   draft: Scenario,
   service: string,
@@ -131,8 +137,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * Returns the key prefixes that the setting `own` needs after the rename. Keeps its current prefix (`group`) if any
-   * key still matches, and adds the new key name if that key would lose the setting.
+   * Returns the key prefixes that get the setting `own` after the rename: its current prefix (`group`) if a key still
+   * matches that, plus the new key name if the key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -141,7 +147,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // Check whether the renamed key already gets this setting and value from its new prefix (`joins`).
+    // The renamed key falls under the prefix `joins`. Check whether that prefix already has this setting and value.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -164,7 +170,7 @@ export function renameKeyInStrategies(
   });
 }
 
-/** If the setting at `path` names a key (e.g. `clients.asha.key`), returns the id of the service that holds it. */
+/** If the setting at `path` chooses a key (e.g. `clients.asha.key`), returns the id of that key's service. */
 function serviceOfKeyAt(
   { clients, shown }: Scenario,
   path: string,
@@ -198,7 +204,7 @@ function indexAfterEdit(
   if (stays && isSame(item, after[at])) return at;
   const place = after.findIndex((other) => isSame(item, other));
   if (place >= 0) return place;
-  // The item is gone from the list. Assume it was edited in place if the length is unchanged, and removed otherwise.
+  // No item matches after the edit. If the list's length is unchanged, assume an in-place edit, not a removal.
   return stays ? at : null;
 }
 

@@ -20,8 +20,8 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
 }
 
 /**
- * Extends a strategy's settings (`all`) so that every client uses a host of its own service. A client that would not is
- * moved to the service's first host.
+ * Returns the settings `all`, plus a host change for each client whose host does not run its service. Such a client
+ * moves to the service's first host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   let settings = [...all];
@@ -45,7 +45,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Only service settings need adjusting. Leave a `hosts` list as it is, since a strategy may add hosts.
+    // Adjust only service settings. Leave `hosts` alone, because a strategy (a named preset) may add hosts there.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -28,7 +28,7 @@ export interface Draft {
   /** The last pasted table of round trips. `ticked` lists its selected sites. */
   readonly table: RoundTripTable | null;
   readonly ticked: readonly string[];
-  /** Why the last import (a table, file or link) was rejected. A rejected import leaves `file` unchanged. */
+  /** Why the last import (a table, file or share link) was rejected. A rejected import leaves `file` unchanged. */
   readonly problem: DecisionNote | Problem | null;
 }
 

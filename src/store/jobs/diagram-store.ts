@@ -100,7 +100,10 @@ export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(pl
 /** How far the diagram extends past the last activity, so that the activity's effects are visible. */
 const LINGERS: Micros = 1_000_000;
 
-/** If the run has long been idle, returns a time just after its last activity, for the diagram to end at. Else null. */
+/**
+ * If the run has been idle for a while, returns a time just after its last activity, at which to end the diagram.
+ * Otherwise returns null.
+ */
 export function lastScene({ playhead, run, scenario, slice }: Now): Micros | null {
   const asked = slice.operations.at(-1);
   if (asked?.outcome === null) return null;
@@ -140,7 +143,7 @@ class DiagramRequester {
   private line: DiagramChannel | null = null;
   private deaths = 0;
   private run: Run | null = null;
-  /** True if the settings changed while a request was in flight. */
+  /** True if the settings changed while a request was in flight, so another request must follow at once. */
   private urgent = false;
   /** The in-flight request, as JSON. */
   private asked: string | null = null;
@@ -304,7 +307,7 @@ function createDiagramStore(
 /** How much simulated time the diagram shows after a violation, so that its effects are included. */
 const AFTERWARDS: Micros = 100_000;
 
-/** Makes the diagram show the operations that prove `violation`. With null, it follows the run again. */
+/** Makes the diagram show the operations that prove `violation`. Pass null to follow the playhead again. */
 export function focusDiagramOn(app: App, violation: FoundViolation | null): void {
   const { set } = diagramStoreOf(app);
   if (!violation) {

@@ -24,7 +24,7 @@ export type {
   JudgedRecord,
 } from '../../worker/check/messages.ts';
 
-/** Progress (0..1) of reading the file, and of explaining the current history's result. */
+/** Progress, from 0 to 1, of two tasks: reading the file and explaining the current history's result. */
 export interface HistoryCheckProgress {
   readonly read: number;
   readonly explained: number;
@@ -128,8 +128,8 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   };
 
   /**
-   * Checks in detail the history at position `place` in the file, which means reading the file again up to that
-   * history. `model`, if given, overrides the history's data model.
+   * Re-reads the file to check one history in detail. `place` is the history's position in the file, and `model`, if
+   * given, overrides its data model.
    */
   const checkInDetail = (place: number, model: RecordedModel | null, again = false): void => {
     const { file } = store.getState();

@@ -69,7 +69,10 @@ export function createLaboratory(open: OpenTrial): Laboratory {
   return { store, measure, stop };
 }
 
-/** Compares an experiment with its paper: `n` of `of` figures match, and `open` are still undecided. */
+/**
+ * Compares an experiment with its paper. Returns how many figures match (`n`), the total (`of`), and how many are
+ * undecided (`open`).
+ */
 export function fitting(
   { published }: Experiment,
   { measured }: ExperimentProgress,

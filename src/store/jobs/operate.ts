@@ -47,8 +47,8 @@ const isSameSystem = (a: Run, b: Run): boolean =>
   (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
 
 /**
- * Returns the stored results of the fault test suite (`battery`) and the fault search, each only if it applies to
- * `run`. Results apply to the original run and to the runs generated from it.
+ * Returns the stored results of the fault test suite (`battery`) and of the fault search. Each is null unless `run` is
+ * the run that was tested, or is derived from it.
  */
 export function resultsFor(run: Run, { battery, search }: OperateState) {
   const [tested, searched] = [
@@ -71,7 +71,7 @@ export function resultsFor(run: Run, { battery, search }: OperateState) {
  */
 const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 
-/** Keeps the `live` incident report in sync with the run on screen. The returned cleanup also calls `stop`. */
+/** Keeps the `live` incident report in sync with the run on screen. Returns a cleanup function. */
 function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): () => void {
   let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
   let isBusy = false;

@@ -17,7 +17,7 @@ export type Previewed = Pick<RunSummary, 'cuts' | 'groups' | 'flows'> &
 /** Real time between preview frames. */
 const EVERY_MS = 250;
 const PACE = 2;
-/** The preview starts this long before the first fault, and loops after `LASTS`. */
+/** The preview starts `BEFORE` µs before the first fault, plays for `LASTS` µs, and then loops. */
 const BEFORE: Micros = 4_000_000;
 const LASTS: Micros = 16_000_000;
 

@@ -1,4 +1,4 @@
-/** Checks the playing run against every consistency model, in a throttled worker. */
+/** Periodically checks the current run against every consistency model, in a worker. */
 import { convergenceStatusOf } from '../../engine/index.ts';
 import type {
   ReplicaConvergence,
@@ -38,7 +38,7 @@ function checkInputs(app: App): CheckInputs {
   const { slice, scenario } = state;
   const { operations, time: now, cuts, faults } = slice;
   const replicas = app.frame()?.replicas ?? [];
-  // Only the displayed service (`main`) can have switched mode, so the others keep their mode from the scenario.
+  // Only the displayed service (`main`) can switch mode. Every other service's mode comes from the scenario.
   const { id: main } = mainServiceOf(scenario);
   const mode = (id: string): Mode =>
     id === main ? currentMode(state) : scenario.services[id]!.mode;

@@ -1,4 +1,4 @@
-/** Measures a list of runs in the batch worker. After a stop, it resumes with the remaining runs. */
+/** Measures a list of runs in the batch worker. It can be stopped and later resumed where it left off. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { openTrial } from '../../worker/batch/client.ts';

@@ -4,7 +4,10 @@ import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/
 import type { TraceFormat, TraceNames } from '../../worker/space-time/messages.ts';
 import type { App } from '../state/app.ts';
 
-/** Exports the run's trace up to the playhead; only ShiViz uses the start time `from`. Rejects if the replay fails. */
+/**
+ * Exports the run's trace up to the playhead. `from` applies only to the ShiViz format. Rejects if replaying the run
+ * fails.
+ */
 export async function traceFile(
   app: App,
   format: TraceFormat,

@@ -6,7 +6,7 @@ import { lessonPlaceOf } from './player.ts';
 import type { Attempt } from './progress.ts';
 import type { Stop } from './talks.ts';
 
-/** Link fragment for a lesson step, or for an attempt at its exercise; '' if too large for a link. */
+/** The URL fragment that opens a lesson step or an attempt at its exercise; '' if it would be too long. */
 export function fragmentOf({ lesson, step }: Stop, tried: Attempt['solution'] = null): string {
   const { run, from } = scenesOf(lesson)[step]!;
   const link = encodeLink({

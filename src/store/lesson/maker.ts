@@ -99,7 +99,8 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
   }));
 
 /**
- * Lists the metrics that a learner can be asked to predict. The results of requests sent at or after `from` come first.
+ * Lists what a learner can be asked to predict. First come the replies to requests sent at or after `from`, then the
+ * other metrics.
  */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>
@@ -129,8 +130,8 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
 }
 
 /**
- * Returns variants of the run: one for each consistency mode, and one for each of the scenario's predefined partitions,
- * which takes the place of the run's first cut.
+ * Returns the run and its variants: one per consistency mode, and one per predefined partition. Each partition replaces
+ * the run's first cut.
  */
 function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const isSwitchable = focusOf(scenario).settings.switchable === true;
@@ -147,7 +148,7 @@ function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   return [run, ...modeRuns, ...cuts];
 }
 
-/** Multiple-choice options for a metric whose true value is `values[0]`, sorted so that order gives no hint. */
+/** Multiple-choice answers about a metric, sorted to hide the right one, which is `values[0]`. */
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly PredictionOption[] {
   const [own = null] = values;
   const known = [...new Set([...values, ...(choicesOf(reading) ?? [])])].slice(0, OPTIONS);
@@ -191,8 +192,8 @@ function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly 
 const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly LessonReadings[]>>>();
 
 /**
- * Measures the metric `name` at each moment in `sittings`. Cached, so that editing the lesson's text reruns no
- * simulation.
+ * Measures the metric `name` at each of the given moments. Results are cached, so that editing a lesson's text does not
+ * rerun the simulation.
  */
 function read(
   open: OpenExaminer,

@@ -35,11 +35,11 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talk = 0): LessonPla
 const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
-/** True if this lesson step starts automatically once the previous step's intervention has played. */
+/** True if this lesson step starts automatically after a step in which the learner triggers an intervention. */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** True if the step's exercise needs the simulation to play. Changing only the mode (`rule`) does not. */
+/** True if the step's exercise needs playback. An exercise that only changes the mode (`rule`) does not. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -48,12 +48,12 @@ export class Player {
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /** The current lesson and step. If the app state differs from this, a link has changed the lesson. */
+  /** The lesson and step being played. If the app state differs, the user has followed a URL to another lesson. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** An answer to the CAP proof exercise from a share link. It is replayed once the exercise's answers are graded. */
+  /** An answer to the CAP proof exercise that came in a share link. It is replayed once grading finishes. */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -119,7 +119,7 @@ export class Player {
     return next ? { lesson: next, step: 0 } : null;
   }
 
-  /** Handles the primary button: plays the step, skips to its end or advances, by current phase. */
+  /** The primary button: starts a waiting step, skips to the end of a playing one, or goes to the next step. */
   on(): void {
     const { phase, lesson, unplayable } = this.now;
     if (!lesson || unplayable) this.leave();
@@ -149,8 +149,8 @@ export class Player {
   }
 
   /**
-   * Plays an execution for answer number `position` of the CAP proof exercise. `pays` selects the execution with or
-   * without a payment; by default, one that refutes the answer.
+   * In the CAP proof exercise, plays an example run for the answer at `position`. `pays` selects a run with or without
+   * a payment. By default, a run that refutes the answer is preferred.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
@@ -169,8 +169,8 @@ export class Player {
   }
 
   /**
-   * A shared link may carry the sender's answer to the CAP proof exercise. Once all possible answers have been
-   * evaluated, this finds the sender's among them and replays it.
+   * If a share link supplied an answer to the CAP proof exercise, replays that answer. Does nothing until all possible
+   * answers have been evaluated.
    */
   private answerAsSent(): void {
     const { sent } = this;
@@ -314,7 +314,7 @@ export class Player {
     this.store.setState({ ...CLOSED, visit: this.now.visit }, true);
   }
 
-  /** Opens or closes a lesson to match the app state, which a link may have changed. */
+  /** Opens or closes a lesson to match the app state, for example after a share link is opened. */
   private syncWithApp(): void {
     const { lesson: place, run, playhead } = this.app.store.getState();
     if (place === this.place) return;
@@ -337,7 +337,7 @@ export class Player {
 
   private onAppChange(now: State, before: State): void {
     if (this.isActing) return;
-    // Sync in a microtask, because opening a share link sets the lesson just before it sets the lesson's run.
+    // Opening a share link sets the lesson first and then its run. Wait a microtask so that both are set.
     if (now.lesson !== before.lesson) queueMicrotask(() => this.syncWithApp());
     if (now.lesson !== this.place || !this.now.lesson || this.now.unplayable) return;
     const { actions } = this.app;

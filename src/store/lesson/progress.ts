@@ -14,8 +14,8 @@ import type {
 } from '../../engine/index.ts';
 
 /**
- * The phase of a lesson step. In 'waiting', it waits for the user to act or to predict the outcome. In 'over', it has
- * finished playing, and its exercise, if any, can be attempted.
+ * The phase of a lesson step. 'waiting': the user must act or predict the outcome. 'over': the step has finished
+ * playing, and the user can attempt its exercise, if any.
  */
 export type Phase = 'waiting' | 'playing' | 'over';
 
@@ -82,8 +82,8 @@ export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined
   lesson?.steps[step];
 
 /**
- * False if the current or next lesson step has an unanswered prediction question. The map must not give the answer
- * away.
+ * True if showing results cannot spoil a prediction question: this step's question is answered, or neither this step
+ * nor the next has one.
  */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';

@@ -2,7 +2,7 @@ import type { Lesson, StepResult, LessonReadings, RunMoment } from '../../engine
 import type { OpenExaminer } from '../../worker/batch/client.ts';
 import type { FromExaminer, ToExaminer } from '../../worker/batch/examine.ts';
 
-/** Opens a dedicated worker and sends `question`, if any. No answers are delivered after `close`. */
+/** Starts a worker for lesson checks and sends it `question`, if given. `onAnswer` is never called after `close`. */
 export function inquire(
   open: OpenExaminer,
   question: ToExaminer | null,

@@ -61,7 +61,7 @@ export class Director {
     return { gate: opening.gate, hold: reducedMotion || panel !== null };
   }
 
-  /** Call once per animation frame. The timer for reading the caption is paused while a panel covers it. */
+  /** Advances the guided intro; call once per animation frame. The intro waits while a panel is open. */
   tick(elapsedMs: number): void {
     const { playing, panel, slice } = this.store.getState();
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
@@ -83,7 +83,7 @@ export class Director {
 
   event(event: OpeningEvent): void {
     if (!this.opening) return;
-    // Ignore user actions until the worker has delivered a frame. A press of Next (`proceed`) is saved for later.
+    // Ignore user actions while waiting for the worker, but remember a press of Next (`proceed`) for later.
     if (event.kind !== 'tick' && this.session.busy) {
       if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;

@@ -3,7 +3,7 @@ import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { OperationFact, OpeningFacts } from '../state/state.ts';
 
-/** Which half of the guided intro is playing: the first mode, or the replay in the other mode. */
+/** Which half of the guided intro is playing: the run in the first mode, or its replay in the second. */
 export type OpeningPart = 'first-rule' | 'other-rule';
 
 export const NO_FACTS: OpeningFacts = {

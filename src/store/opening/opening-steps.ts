@@ -1,4 +1,7 @@
-/** The guided intro's steps. Each plays to a set time, then waits for the user to read its caption and act if asked. */
+/**
+ * The guided intro's steps. Each plays for a set time, then waits while the user reads its caption or does what it
+ * asks.
+ */
 import type { Micros } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
@@ -22,7 +25,7 @@ export interface OpeningScriptStep {
    * the first run stopped.
    */
   readonly plays: Micros | 'same-moment';
-  /** Reading time for the caption in ms, counted from when its results are known. Infinity waits for a button press. */
+  /** Time in ms to read the caption, starting once the `until` condition is met. Infinity waits for a button press. */
   readonly reads: number;
   /**
    * An extra condition for ending this step of the guided intro. It is checked after the step's simulated duration has

@@ -1,4 +1,4 @@
-/** The guided intro as a pure reducer from state and event to next state and effects, which `Director` applies. */
+/** The guided intro as a pure reducer. It returns the next state and the effects for `Director` to apply. */
 import type { Micros, Mode, Scenario } from '../../engine/index.ts';
 import { groupsOf } from '../../worker/shared/groups.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
@@ -31,7 +31,7 @@ interface Checkpoint {
 
 export interface Opening {
   readonly stage: number;
-  /** Real time for which the step's caption has been shown in full. */
+  /** Real time that the user has had to read this step's caption. Starts once the step's results are known. */
   readonly screenMs: number;
   /** Real time since the last user action. */
   readonly idleMs: number;
@@ -40,9 +40,9 @@ export interface Opening {
   readonly extensions: number;
   readonly part: OpeningPart;
   readonly facts: OpeningFacts;
-  /** The guided intro plays the same events in two modes. This is the simulated time at which the first run ended. */
+  /** The simulated time at which the intro's first run ended. The replay in the other mode stops there too. */
   readonly sameMoment: Micros;
-  /** When client Asha makes her second payment in the intro. The replay in the other mode starts just before this. */
+  /** The time of the client Asha's second payment. The intro's replay in the other mode starts just before it. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -121,7 +121,7 @@ export function openingPrompt(
   return asked ?? (reducedMotion || waits ? 'next' : null);
 }
 
-/** True if the step has finished playing and is only waiting for its text to be read. */
+/** True if the guided intro's current step has finished playing and is waiting for its text to be read. */
 function isBeingRead(opening: Opening, playhead: Micros): boolean {
   const isComplete = opening.screenMs > 0 && opening.screenMs < Infinity;
   return isComplete && currentOpeningStep(opening).reads > 0 && holdsAt(opening, playhead);
@@ -163,8 +163,8 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningTransi
     screenMs: 0,
     idleMs: 0,
     extensions: 0,
-    // `gate` is the time at which this intro step stops playing. If the step begins with an intervention, extend it by
-    // 1 µs, because interventions take effect 1 µs after the displayed frame.
+    // The simulated time at which this intro step stops. If the step starts with an intervention, add 1 µs, because
+    // interventions take effect 1 µs after the displayed frame.
     gate: stage.act ? gate + 1 : gate,
   };
   return {
@@ -261,8 +261,8 @@ function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
 }
 
 /**
- * Handles Next when the intro is not prompting the user. After the step has played, Next skips the reading pause.
- * Before that, it advances one network hop, but only with reduced motion.
+ * Handles Next when the intro is not prompting the user. If the step has finished playing, skips the reading pause. If
+ * it is still playing and reduced motion is on, advances one network hop.
  */
 function skipAhead(opening: Opening, context: OpeningContext): OpeningTransition {
   if (context.playhead < opening.gate) {
@@ -295,15 +295,15 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // The user pressed Next (`screenMs` is Infinity) before this step's results were known. With reduced motion,
+    // With reduced motion, if the user pressed Next (`screenMs` is Infinity) before this step's results were known,
     // advance one network hop and wait for another press.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }
     return { opening: { ...now, ...extended }, effects: [] };
   }
-  // A step of the intro normally ends once its caption has been shown for `stage.reads` ms. In presenter view or with
-  // reduced motion, it waits for a button press instead, which sets `screenMs` to Infinity.
+  // An intro step ends after `stage.reads` ms on screen. In presenter view or with reduced motion, it ends only on a
+  // button press, which sets `screenMs` to Infinity.
   const led = context.led && stage.reads > 0;
   const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);
@@ -343,7 +343,7 @@ export function reduceOpening(
       if (currentOpeningStep(opening).id === 'hello') {
         return { opening: { ...opening, screenMs: 0 }, effects: [] };
       }
-      // If the user has not acted yet, restart so that the introduction is read in the chosen language.
+      // The language changed. If the user has not acted yet, restart the guided intro in the new language.
       return opening.passed.length === 0
         ? { opening: startOpening(), effects: [{ kind: 'go-back', to: CURTAIN, rule: 'first' }] }
         : ignored;

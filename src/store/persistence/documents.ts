@@ -31,7 +31,10 @@ export type OpenResult =
     }
   | OpenFailure;
 
-/** Builds the error notice for a link or file that cannot be opened, naming items by id rather than index. */
+/**
+ * Builds the error notice for a share link or file that cannot be opened. It names the invalid item by id, not by
+ * index.
+ */
 function refusal(
   key: 'link' | 'file',
   problem: LinkProblem | Problem,
@@ -143,8 +146,7 @@ function asLink(file: RunFile): OpenResult {
 }
 
 /**
- * Returns a notice if a shared link replays with a different engine revision or trace hash than the sender had.
- * Otherwise returns null.
+ * Returns a notice if a share link's engine revision or trace hash differs from this replay's. Otherwise returns null.
  */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
   if (link.run.engineRevision === ENGINE_REVISION) {

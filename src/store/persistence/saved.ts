@@ -7,8 +7,8 @@ import type { Storage } from '../state/storage.ts';
 export const NO_STORAGE: Storage = { getItem: () => null, setItem: () => undefined };
 
 /**
- * Combines this tab's storage (`own`) with the one that all tabs share. Reads try `own` first. Writes go to both,
- * except that clearing a key leaves the shared value alone if another tab wrote it.
+ * Combines this tab's storage (`own`) with the storage shared by all tabs. Reads try `own` first, and writes go to
+ * both. Clearing a key leaves the shared value alone if another tab wrote it.
  */
 export function ownFirst(own: Storage, shared: Storage): Storage {
   return {
@@ -32,11 +32,11 @@ export interface Saved {
   /** Chosen playback speed in simulated seconds per real second; null means Auto. */
   readonly speed: number | null;
   /**
-   * The free-play run as a URL fragment, or null if there is no run. '' means that the run is too large for a link and
+   * The free-play run as a URL fragment, or null if there is no run. '' means that the run is too large for a URL and
    * is stored separately.
    */
   readonly fragment: string | null;
-  /** The playhead, stored separately for a run that is too large for a link. */
+  /** The playhead, stored separately for a run that is too large for a share link. */
   readonly playhead: Micros;
 }
 
@@ -100,7 +100,7 @@ export function writeSaved(storage: Storage, saved: Saved): void {
   }
 }
 
-/** The stored text of a run too large for a link; '' if there is none. */
+/** The stored text of a run too large for a share link; '' if there is none. */
 export function readRunText(storage: Storage): string {
   try {
     return storage.getItem(RUN_KEY) ?? '';
@@ -109,7 +109,7 @@ export function readRunText(storage: Storage): string {
   }
 }
 
-/** Stores the text of a run too large for a link; '' clears it. */
+/** Stores the text of a run that is too large for a share link. An empty string clears the stored run. */
 export function writeRunText(storage: Storage, text: string): void {
   try {
     storage.setItem(RUN_KEY, text);

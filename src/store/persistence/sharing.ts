@@ -12,7 +12,7 @@ export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
 /** With the "earlier" option, a shared link starts this long before the sender's playhead. */
 export const EARLIER: Micros = 3_000_000;
 
-/** Earliest start for playback: after the first election, or 0 if an intervention comes before that. */
+/** The earliest time at which a shared run can start: after the first election, or 0 if an intervention precedes it. */
 function beginning({ scenario, run }: State): Micros {
   const interventions = [...scenario.timeline, ...run.interventions];
   return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;
@@ -21,7 +21,7 @@ function beginning({ scenario, run }: State): Micros {
 /** Playback of a shared link starts this long before the first intervention, so that the viewer sees it happen. */
 const BEFORE_FIRST: Micros = 500_000;
 
-/** Where playback starts for a link's recipient: just before the first intervention. */
+/** Where playback starts for the recipient of a share link: just before the first intervention. */
 export function playbackStart(state: State): Micros {
   const interventions = [...state.scenario.timeline, ...state.run.interventions].map(
     ({ at }) => at,
@@ -59,7 +59,7 @@ export function offerOf(
   const link = {
     run,
     playhead,
-    // The trace hash is known only at the current playhead, so omit it from a link that starts elsewhere.
+    // The trace hash is known only at the current playhead, so omit it from a share link to another time.
     prefixHash: playhead === shown ? hash : null,
     firstContradiction: found !== null && found <= playhead ? found : null,
     language: choice.language === true ? state.language : null,
@@ -82,7 +82,7 @@ export function offerOf(
   }
 }
 
-/** Appends a link's branches to the existing ones, with new ids. */
+/** Appends a share link's timeline branches to the existing ones, giving them new ids. */
 export function withLinkBranches(
   branches: readonly Branch[],
   brought: LinkContent['branches'],

@@ -8,8 +8,8 @@ export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
   /**
-   * The ids of this node's saved branches, newest first. Two branches share a node if one is a prefix of the other. The
-   * list is empty if the node is the current, unsaved run.
+   * The ids of the saved branches merged into this node, newest first. Two branches can merge if one is a prefix of the
+   * other. Empty for the current run if it is unsaved.
    */
   readonly branches: readonly number[];
   readonly name: string | null;
@@ -40,8 +40,8 @@ export function divergenceTime(a: Run, b: Run): Micros {
 type Line = Omit<BranchNode, 'leaves' | 'number'>;
 
 /**
- * True if the user merely tried a setup in this branch and moved on: it has no name or interventions, and the `next`
- * run has another scenario, mode, settings or seed. Such branches are not listed.
+ * True if a branch is not worth listing: it has no name or interventions, and the user then moved on to another
+ * scenario, mode, settings or seed (`next`).
  */
 const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   name === null &&
@@ -52,14 +52,14 @@ const isTrial = ({ name, run }: Branch, next: Run): boolean =>
 const byAge = (a: Line, b: Line): number =>
   (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
 
-/** Deduplicates the branches, listing the one on screen first and then the rest, newest first. */
+/** Deduplicates the branches. The one on screen comes first; the rest follow from newest to oldest. */
 function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): readonly Line[] {
   const lines: Line[] = [{ branches: [], name: null, run, until: frontier, onScreen: true }];
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Look for an entry to merge this branch into. Prefer one with the same run; otherwise take the oldest that matches
-    // the played part of the branch.
+    // Check if this branch duplicates one already in `lines`. Prefer an identical run; otherwise take the oldest that
+    // matches all of this branch that was played.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines
@@ -72,7 +72,7 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
     lines[lines.indexOf(line)] = {
       ...line,
       branches: [...line.branches, id],
-      // When branches merge into one line, keep the name of the most recent named branch.
+      // Duplicate branches share one entry, which takes the name of the newest branch that has one.
       name: line.name ?? name,
       until: Math.max(line.until, shownUntil),
     };
@@ -80,7 +80,10 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   return lines;
 }
 
-/** Orders the branches as the rows of a tree: each comes after its parent, and branches that forked later come first. */
+/**
+ * Orders the branches for display as a tree. Each follows its parent, and siblings are ordered by fork time, latest
+ * first.
+ */
 export function branchTree(
   run: Run,
   frontier: Micros,
@@ -124,7 +127,7 @@ export interface RunDifference {
   readonly moved: readonly { readonly act: Intervention; readonly by: Micros }[];
 }
 
-/** Identifies an intervention regardless of its time, its link order and its cut position. */
+/** A key for comparing interventions. It ignores their time, the order of their links and where each link is cut. */
 const untimedKey = (intervention: Intervention): string =>
   intervention.kind === 'cut' || intervention.kind === 'heal'
     ? `${intervention.kind} ${intervention.fibres.toSorted().join(' ')}`

@@ -24,14 +24,14 @@ export interface InjectedBugGroup {
   readonly names: readonly InjectedBugName[];
   /** The enabled bug. Null if there is none, or if this group's protocol is not the one running. */
   readonly on: InjectedBugName | null;
-  /** The mode to switch to when enabling one of these bugs. Null if the current mode already uses their protocol. */
+  /** The mode to switch to so that this group's bugs take effect. Null if `protocol` is already running. */
   readonly rule: Mode | null;
 }
 
 const hasDatatype = ({ keys = {} }: Pick<ServiceSettings, 'keys'>, kind: Bug['kind']): boolean =>
   Object.values(keys).some((one) => one.kind === kind);
 
-/** The services that a bug applies to: those with its data type if it needs one, else the main service. */
+/** The services that a bug affects: those with the bug's data type, or the main service if the bug names no type. */
 function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): readonly string[] {
   if (kind === undefined) return [mainServiceOf(scenario).id];
   return Object.entries(scenario.services).flatMap(([id, one]) =>
@@ -57,7 +57,10 @@ const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =
       (!isOfPaxos(bug) || offersPaxos(scenario)),
   );
 
-/** The mode and consistency levels that turn on Paxos for a Paxos bug. Null for other bugs, or if it is already on. */
+/**
+ * Returns the mode and settings needed to turn on Paxos for the injected bug `name`. Null if it is not a Paxos bug, or
+ * if Paxos is already on.
+ */
 export function paxosSetupFor(
   run: Run,
   name: InjectedBugName | null,

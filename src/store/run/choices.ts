@@ -12,17 +12,17 @@ export interface ControlOption {
   /** The settings that this option applies, including those of its strategy. */
   readonly settings: readonly Setting[];
   readonly strategy?: string;
-  /** Set if the option selects this mode for the service being displayed. */
+  /** The mode that this option selects for the displayed service, if any. */
   readonly mode?: Mode;
 }
 
-/** A set of mutually exclusive options: a case study's row of modes or strategies, or one slider. */
+/** A choice of one option among several: a case study's mode or preset buttons, or one of its sliders. */
 export interface Control {
-  /** The id of this control's slider, or null for the row of buttons that selects a mode or strategy. */
+  /** The id of this control's slider, or null for the row of buttons that selects a mode or configuration. */
   readonly slider: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
-  /** The scenario that supplies the values of fields that an option does not set. */
+  /** The scenario whose values apply wherever an option does not set its own. */
   readonly base: Scenario;
   readonly original?: Scenario | undefined;
 }
@@ -69,8 +69,8 @@ export const choicesInView = (record: SystemRecord, scenario: Scenario): Control
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
 /**
- * The modes or strategies to compare side by side. Uses the choices declared for the displayed key, falling back to the
- * case study's choices and then to all modes.
+ * The modes or strategies to compare side by side: those declared for the displayed key, else those declared for the
+ * case study, else all modes.
  */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
@@ -100,7 +100,7 @@ const pathsOf = ({ options }: Control): string[] => [
 ];
 
 /**
- * True if the base scenario already has one of the options' values at `path`. That value may then not be the field's
+ * True if the base scenario's value at `path` equals one that an option sets. That option may then have overwritten the
  * default.
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
@@ -124,7 +124,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
-    // Check the run's settings first, because a timeline entry that is turned off is missing from the scenario.
+    // Look in the run's settings first: a scripted event that they disable no longer appears in `scenario`.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
@@ -134,7 +134,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches exactly. Look for one that a single setting identifies, such as a bug's name.
+  // No option matches exactly. Look for a setting that identifies a single option, such as the name of an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -153,15 +153,14 @@ export function changesTo(
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
   // Set the mode if the option names one. Also set it if the run has an explicit mode, which would otherwise override
-  // the mode of the option's strategy.
+  // the mode implied by the option's preset (`strategy`).
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  // The settings of the option's strategy. Undefined if the scenario lacks that strategy, as when a custom scenario
-  // reuses a case study's controls.
+  // The option's named preset of settings. Undefined if the scenario lacks that preset, as a custom scenario may.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // Switching strategy drops all settings of the old strategy (`before`), so explicitly keep those that this control
-  // does not govern.
+  // Switching strategy (a named preset) would drop all of the old preset's settings. Keep those that this control does
+  // not affect.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

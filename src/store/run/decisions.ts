@@ -1,4 +1,4 @@
-/** A "decision" is a scripted timeline entry attributed to a person (`by`), which the user can disable or move. */
+/** Operator decisions: scripted timeline entries attributed to a fictional person. The user can disable or move them. */
 import { writtenScenario } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';

@@ -2,7 +2,7 @@
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
 export class FallbackRuns {
-  /** Checkpoints to fall back to after a crash: from before this run was loaded, and before the last intervention. */
+  /** Up to two checkpoints: one taken before this run was loaded, and one before the last intervention. */
   private tapes: readonly RunCheckpoint[] = [];
   private fresh: RunCheckpoint | null;
 
@@ -15,7 +15,7 @@ export class FallbackRuns {
     this.tapes = before ? [before] : [];
   }
 
-  /** Call before an intervention. Remembers the run (`before`), to fall back to if the intervention crashes it. */
+  /** Call before an intervention. Saves the run as a fallback, in case the intervention crashes the simulation. */
   act(before: RunCheckpoint): void {
     this.tapes = [...this.tapes.slice(0, 1), before];
   }

@@ -100,7 +100,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
   };
 }
 
-/** State values for a run that the user started, rather than opened from a link or a lesson. */
+/** State values for a run that the user started, rather than opened from a share link or a lesson. */
 export const UNSHARED_RUN_STATE = {
   title: null,
   lock: 'none',

@@ -31,7 +31,10 @@ export const unswitched = (run: Run): Run => ({
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
 
-/** Lists the settings in which the main service departs from its mode's fixed preset, such as writing at level ALL. */
+/**
+ * Lists the quorum settings in which the main service differs from its mode's defaults. Empty unless the mode has fixed
+ * consistency levels.
+ */
 export function overridden(scenario: Scenario): readonly ModeField[] {
   const { id, settings } = mainServiceOf(scenario);
   const { mode, hosts, initial } = settings;
@@ -41,6 +44,6 @@ export function overridden(scenario: Scenario): readonly ModeField[] {
   return (['read', 'write', 'quorum'] as const).filter((field) => own[field] !== preset[field]);
 }
 
-/** True if the UI shows the read and write levels, because the user can choose them or the service overrides them. */
+/** Whether to show the read and write levels: true if they are tunable, or differ from the mode's preset. */
 export const hasNumbers = (scenario: Scenario, mode: Mode): boolean =>
   isTuned(mode) || (modePreset(mode).numbers === 'fixed' && overridden(scenario).length > 0);

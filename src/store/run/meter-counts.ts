@@ -39,8 +39,8 @@ class RequestCounter {
 }
 
 /**
- * Two cached counters, so that neither has to start over: `always` covers the whole run, `lately` the time since the
- * latest cut.
+ * Request counts for the whole run (`always`) and since the latest cut (`lately`). They are cached separately, so that
+ * switching between them needs no recount.
  */
 const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 

@@ -26,8 +26,8 @@ export function forgetWithRun(store: StoreApi<State>): void {
 }
 
 /**
- * Returns a state update that clears `cameFrom` once playback is back at that time. `cameFrom` is where the playhead
- * was before the user jumped back.
+ * After a jump back in time, `cameFrom` holds the time to return to. This returns a state update that clears it once
+ * playback has reached that time again.
  */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};

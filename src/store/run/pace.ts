@@ -1,6 +1,6 @@
 /**
- * Automatic playback speed: slow motion for the user's operations and after a cut, repair or mode change (unless there
- * is background traffic), and fast-forward while idle.
+ * Chooses the automatic playback speed. Playback slows for the user's operations. Without background traffic, it also
+ * slows after a cut, repair or mode change, and fast-forwards while idle.
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/shared/messages.ts';
@@ -96,7 +96,7 @@ export const tempoOf = (scenario: Scenario): Tempo => ({
 export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
   JSON.stringify([mode, settings]);
 
-/** Time of the last intervention other than a request, up to the playhead, or null. */
+/** When the last intervention up to the playhead happened, not counting client requests. Null if none. */
 export function lastChange(
   interventions: readonly Intervention[],
   playhead: Micros,
@@ -145,8 +145,8 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextUserMoment ?? null;
-  // Speed up gradually, but apply a lower `target` at once. Also brake smoothly before the next message of a user's
-  // request.
+  // Speed up gradually, but drop to a lower `target` at once. Also slow down smoothly as playback nears the next event
+  // of a user's request.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

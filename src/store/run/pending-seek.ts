@@ -24,7 +24,7 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /** Pairs the replay's metrics so far with the scenario being loaded. If none is loading, uses `shown`. */
+  /** Returns the metrics replayed so far, with the scenario being loaded (or `shown`, if none is loading). */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

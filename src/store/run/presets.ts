@@ -1,4 +1,7 @@
-/** Tunable mode's presets of consistency levels and client deadlines for four kinds of data, assuming five replicas. */
+/**
+ * Tunable mode's presets, one for each of four kinds of data. A preset sets the consistency levels and the client
+ * deadline, and assumes five replicas.
+ */
 import type { Micros } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
 import { changeOf, clientTimeoutChanges } from './tunable.ts';
@@ -16,11 +19,14 @@ const PRESETS: readonly QuorumPreset[] = [
   { id: 'profiles', read: 3, write: 3, deadline: 2_000_000 },
   { id: 'feeds', read: 1, write: 2, deadline: 500_000 },
   { id: 'logs', read: 1, write: 1, deadline: 100_000 },
-  // SERIAL uses Paxos. The client's 2 s deadline equals the time for which a Paxos proposer keeps retrying.
+  // SERIAL uses Paxos, whose proposer retries for 2 s, so the client waits equally long.
   { id: 'payments', read: 'SERIAL', write: 'SERIAL', deadline: 2_000_000 },
 ];
 
-/** The quorum presets that a service can use. All need five replicas per key, and `payments` also needs SERIAL. */
+/**
+ * The quorum presets that a service can use. Every preset needs five replicas per key, and the `payments` preset also
+ * needs the SERIAL level.
+ */
 export function presetsFor({ agreement: { kept }, levels }: Tunable): QuorumPreset[] {
   if (kept.where !== 'anywhere' || kept.most < REPLICAS) return [];
   return PRESETS.filter(({ write }) => typeof write === 'number' || levels.includes(write));

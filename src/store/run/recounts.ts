@@ -1,4 +1,4 @@
-/** Incremental history statistics that the dashboard and the map need on every update. */
+/** Incrementally computes the history statistics that the dashboard and the map need on every update. */
 import { isServed } from '../../engine/internal.ts';
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
@@ -39,8 +39,8 @@ export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
 /**
- * Picks the violation to highlight. It prefers the latest one revealed by one of the user's own operations, then the
- * first one since the network last changed, and then the first of the run.
+ * Picks the violation to highlight. In order of preference: the latest that the user's own operations revealed, the
+ * first since the network last changed, or the first of the run.
  */
 export function leadingViolation({
   violations,
@@ -53,7 +53,7 @@ export function leadingViolation({
   return caused ?? violations.find(({ time }) => time >= since) ?? violations[0];
 }
 
-/** Collects the operations in a linearizability violation: those it names and those that read the same versions. */
+/** Collects the operations that a linearizability violation names, and any that read the same versions. */
 class Witnesses {
   readonly violation: FoundViolation;
   readonly positions = new Set<number>();

@@ -11,7 +11,7 @@ export { changeUndone, undoneNotice } from './undone.ts';
 export interface SubmittedIntervention {
   readonly intervention: UntimedIntervention | null;
   readonly cuts: readonly string[];
-  /** True if the user had seeked back before making the intervention. */
+  /** True if the user had rewound the run before making the intervention. */
   readonly inPast: boolean;
 }
 

@@ -13,7 +13,7 @@ export interface ViewPorts extends Pick<
   EngineListener,
   'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
-  /** Called with each frame to show. If the frame completes a seek, `ended` is that seek; otherwise it is null. */
+  /** Called with each frame to show. `ended` is the seek that this frame completes, or null. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
 }
@@ -68,8 +68,8 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Show partial metrics only while an edited run is being replayed. After a plain seek, the charts are still
-        // valid.
+        // Show partial metrics only while replaying a run that has changed. If the user merely seeks, the existing
+        // charts are still valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -87,8 +87,8 @@ export class RunView {
   }
 
   /**
-   * Switches to `client`, whose worker has already simulated the new run, and shows `snapshot` at once if given. The
-   * old client is paused; the caller must give it a new listener.
+   * Switches to the worker `client`, which has already simulated the new run, and shows `snapshot` at once if given.
+   * The old worker is paused; the caller must give it a new listener.
    */
   switchTo(
     client: EngineClient,
@@ -127,7 +127,7 @@ export class RunView {
   }
 
   /**
-   * Starts a seek to time `to`. If `to` is null, the seek ends at the next frame. `anew` is true when loading a
+   * Starts a seek to time `to` or, if that is null, to the first frame that arrives. `anew` is true when loading a
    * different run.
    */
   lead(to: Micros | null, anew: boolean): void {
@@ -138,8 +138,8 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. A scenario still waiting to be shown is kept,
-   * because the worker sends it only once.
+   * Starts a seek within the same run, replacing any seek in progress. Keeps any scenario that the old seek had
+   * buffered, because the worker sends the scenario only once.
    */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};

@@ -57,7 +57,7 @@ class CounterCursor<C extends HistoryCounter> {
 }
 
 export class RunningCount<C extends HistoryCounter> {
-  /** One counter per run, keyed by the run's first operation, which is a different object in each run. */
+  /** One counter per run. A run is identified by its first operation object, which no other run shares. */
   private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**

@@ -38,7 +38,10 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** The `gate` argument of a `hop` call that is waiting for the worker to simulate further, or null. */
+  /**
+   * The time limit of a jump to the next event (`hop`) that is waiting for the worker to simulate further. Null if no
+   * jump is waiting.
+   */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -137,7 +140,10 @@ export class RunSession {
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /** Recovers from a failed run by loading the most recent fallback run. Reports a crash if none is left. */
+  /**
+   * Recovers from a failed run by loading the latest checkpoint, or else a new run. Reports a crash once all have been
+   * tried.
+   */
   private fallBack(detail: string, why: RunFailure): void {
     const next = this.fallbacks.next();
     if (!next) {

@@ -1,4 +1,4 @@
-/** Background traffic levels. The level is a run setting, so that links and saved runs keep it. */
+/** Background traffic levels. The level is a run setting, so that share links and saved runs keep it. */
 import type { Run, Scenario } from '../../engine/index.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { SettingChange, TrafficLevel } from '../state/state.ts';

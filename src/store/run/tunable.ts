@@ -47,7 +47,7 @@ export interface Tunable {
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
-  /** The settings that the displayed mode has by default (its preset), before any overrides. */
+  /** The displayed mode's default settings, before any overrides. */
   readonly own: ModeValues;
   readonly origin: Readonly<Record<ModeField, SettingOrigin>>;
   /** True if the user set the replica count. */
@@ -57,7 +57,7 @@ export interface Tunable {
   readonly patience: ClientTimeouts;
 }
 
-/** The deadline and retry count shared by the clients that the user controls. A field is null if their values differ. */
+/** The deadline and retry count of the user-controlled clients. Each is null if the clients differ on it. */
 export interface ClientTimeouts {
   readonly clients: readonly string[];
   readonly deadline: Micros | null;
@@ -210,8 +210,8 @@ export function changeOf<F extends ModeField>(
 }
 
 /**
- * Sets the read or write level. Paxos (SERIAL) applies to both levels or neither, so entering or leaving it changes the
- * other level too. It also forces strict quorums.
+ * Returns the changes that set the read or write level. Paxos (SERIAL) applies to both levels or neither, so the other
+ * level may change too. Paxos also forces strict quorums.
  */
 export function levelChanges(
   tunable: Tunable,

@@ -50,7 +50,8 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
 /**
- * If `changes` turn off an injected bug, removes all bugs from a custom scenario too. Otherwise they would stay active.
+ * If `changes` turn off an injected bug, also removes every `bug` field from a custom scenario. Otherwise the
+ * scenario's own field would keep the bug active.
  */
 function withoutBugs(
   scenario: Run['scenario'],

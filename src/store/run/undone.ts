@@ -1,4 +1,4 @@
-/** Undo notices. They name what was undone, so that an accidental extra undo is noticed. */
+/** Builds the notices shown after an undo. Each names what was undone, so the user can spot an accidental undo. */
 import { amountOf } from '../../engine/index.ts';
 import type { Intervention } from '../../engine/index.ts';
 import type { RunChange } from '../state/changes.ts';
@@ -20,7 +20,7 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
 
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
   const [act] = interventions;
-  // For several interventions undone at once, say "repair" (`mend`) if all were repairs; otherwise stay generic.
+  // If several interventions are undone at once, the notice says "repair" (`mend`) only if all were repairs.
   if (interventions.length !== 1 || !act) {
     const kind = interventions.every((one) => REPAIR_KINDS.has(one.kind)) ? 'mend' : 'together';
     return { key: 'undone', parameters: { kind }, action: 'redo' };

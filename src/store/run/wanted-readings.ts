@@ -7,7 +7,7 @@ import type { State, TimelineRequest } from '../state/state.ts';
 const WHILE_PLAYING: Micros = 500_000;
 
 export class WantedReadings {
-  /** The metrics that the UI subscribes to. Each appears once per subscriber, so it stays until the last one leaves. */
+  /** The metrics that the UI subscribes to. A metric is listed once per subscriber, as a reference count. */
   private readonly wanted: string[] = [];
   private askedAt: Micros | null = null;
 
@@ -25,7 +25,7 @@ export class WantedReadings {
     this.askedAt = null;
   }
 
-  /** The metrics query that is due, or null. Throttled during playback; immediate when paused. */
+  /** Returns the metrics query to send now, or null. Queries are throttled during playback only. */
   due({
     playhead,
     playing,

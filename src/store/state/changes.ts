@@ -17,8 +17,8 @@ export interface RunVersion {
 
 export interface RunChange {
   /**
-   * What changed: the consistency mode (`rule`), other settings (`numbers`), the seed, a restart (`start`) or the whole
-   * run. `shown` groups all the changes that a scripted demo made.
+   * What changed: `rule` is the consistency mode, `numbers` any other setting, `start` a restart, `run` the whole run,
+   * and `shown` everything that one scripted demo changed.
    */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
   readonly before: RunVersion;
@@ -59,7 +59,7 @@ export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoSte
   return { change, changes, to: landing(last, last.before, now) };
 }
 
-/** Redoes the last undone change. Null if there is none, or an earlier intervention must be redone first. */
+/** Redoes the last undone change. Returns null if there is none, or if an intervention must be redone first. */
 export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
   const change = undone.at(-1);
   if (!change || !sameInterventions(change.before.run, now.run)) return null;

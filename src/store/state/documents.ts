@@ -10,7 +10,7 @@ export interface TextFile {
   readonly arrayBuffer: () => Promise<ArrayBuffer>;
 }
 
-/** Where a shared link starts: shortly before the playhead, at the run's start, or at the playhead. */
+/** Where a share link starts playback: shortly before the playhead, at the run's start, or at the playhead. */
 export type Start = 'earlier' | 'beginning' | 'here';
 
 /** Options for a share link. By default it reflects the current state, does not autoplay and forces no language. */
@@ -26,7 +26,7 @@ export interface ShareLinkOptions {
 export interface ShareLinkResult {
   /** The fragment without '#'; '' if the run is too large for a link. */
   readonly fragment: string;
-  /** Number of the run's branches omitted to keep the link within its size limit. */
+  /** Number of the run's branches omitted to keep the share link within its size limit. */
   readonly leftOut: number;
 }
 

@@ -21,7 +21,7 @@ export type OpeningPrompt =
   | 'pay' // prompts the user to pay Rs 400 as the client Asha
   | 'rule' // switch from CP to AP
   | 'repair'
-  | 'next' // go to the next step (at the end of the narration, in presenter view or with reduced motion)
+  | 'next' // go to the next step; needed with reduced motion, in presenter view and at the end of the narration
   | 'doors'; // The user chooses where to go next from the intro's closing screen.
 
 /** A payment or read in the guided intro, as its client saw it. */
@@ -61,7 +61,7 @@ export interface OpeningFacts {
   /** The payments of the clients Asha and Ravi, replayed under AP. */
   readonly ashaAgain: OperationFact | null;
   readonly raviAgain: OperationFact | null;
-  /** The first linearizability violation in the replay under AP. */
+  /** The first linearizability violation found when the intro's operations are replayed in AP mode. */
   readonly contradiction: FoundViolation | null;
   /**
    * `settled` is the balance on which the replicas agree after the partition heals, or null while they differ. `lost`

@@ -11,7 +11,7 @@ export interface Notice {
   readonly parameters: Readonly<Record<string, string | number>>;
   readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me';
   readonly fibre?: string;
-  /** The intervention that the notice describes. The text for it is lazy-loaded. */
+  /** The intervention that the notice describes, if any. */
   readonly intervention?: UntimedIntervention;
 }
 

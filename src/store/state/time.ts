@@ -18,14 +18,14 @@ export type TimelineRequest =
   | { readonly kind: 'compare'; readonly branch: number | null }
   /** Moves one intervention later by `by`, or earlier if negative. */
   | { readonly kind: 'shift'; readonly act: Intervention; readonly by: Micros }
-  /** Copies the intervention `act` from another branch into the current run, keeping its time. */
+  /** Copies the intervention `act` from a saved alternative run into the current run, keeping its time. */
   | { readonly kind: 'again'; readonly act: Intervention };
 
 export interface TimelineResults {
   readonly marks: TimelineCounts | null;
   /** The result of the last jump to a next or previous event. Cleared when the playhead moves again. */
   readonly stepped: Stepped | null;
-  /** Id of the branch being compared with. `comparison` holds the differences known so far. */
+  /** Id of the saved alternative run that the current run is being compared with, or null. */
   readonly beside: number | null;
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
@@ -70,7 +70,7 @@ export interface TimeActions {
   /** Seeks to a time and pauses there. Never changes the run. */
   readonly look: (time: Micros) => void;
   readonly requestTimeline: (trip: TimelineRequest) => void;
-  /** Restores the playhead after a violation's "See why" button showed an earlier time. */
+  /** Returns the playhead to where it was before a violation's "See why" button rewound it. */
   readonly leaveMoment: () => void;
   /** Cancels the pending seek or load and continues with what is on screen. */
   readonly giveUp: () => void;

@@ -17,8 +17,8 @@ const bare = (words: Messages): Messages => ({
 });
 
 /**
- * Maps a value kind with a unit (such as minutes) to a unitless kind, as the unit may not suit a custom case study.
- * Rupees are kept.
+ * Maps a value kind to its unitless equivalent, since a unit such as minutes may not suit a custom case study. Rupees
+ * are kept.
  */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
@@ -29,8 +29,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     app.store,
     useShallow(({ scenario }) => {
       const { kept, settings, service, key } = focusOf(scenario);
-      // The values are times if any client's workload writes timestamps. Check all of the scenario's strategies
-      // (alternative sets of settings) too, because they can be shown side by side.
+      // The stored values are times if any client writes timestamps. Check the settings presets (`strategies`) too,
+      // because they can be shown side by side.
       const isTime =
         scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
         Object.values(scenario.strategies ?? {})
@@ -51,7 +51,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
-    // If the case study's values are timestamps, show them as times of day. Values below 1000 stay plain numbers.
+    // If the case study's values are timestamps in milliseconds, show them as times of day.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../../i18n/datatypes/page/index.ts')

@@ -7,7 +7,7 @@ type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** The number of open overlays that survive navigation. Only the side-by-side view and presenter view do. */
+  /** How many of the open overlays stay open on navigation: only the side-by-side view and presenter view do. */
   readonly lasting?: number;
   /**
    * The number of overlays (such as the side-by-side view) carried over from the previous page. They have no history
@@ -37,7 +37,7 @@ const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel when the user presses the browser's Forward button. Undefined until a panel has been opened. */
 let reopen: Open['reopen'];
-/** The browser history entry that the app is leaving through `history.go`; null if no such call is pending. */
+/** While a `history.go` call is pending, the browser history entry being left; otherwise null. */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
 let visit: number | undefined;
@@ -76,7 +76,7 @@ function onPopState(): void {
     reopen(panel);
     return;
   }
-  // Back or Forward led to another page. Close no overlay, because that page's URL decides what is shown.
+  // Back or Forward led to another page of the app. Its URL decides what is shown, so close no overlays.
   if (!isSameVisit && !isOurs) {
     open.delete('panel');
     gone = 0;

@@ -1,4 +1,4 @@
-/** Opens the side-by-side view with as many other modes, strategies or slider positions as fit on screen. */
+/** Shows the run side by side with its variants under other modes or settings, as many as fit on screen. */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import { changesTo, comparedChoices, optionInForce } from '../../store/run/choices.ts';
@@ -25,7 +25,10 @@ async function recordOf({ run, language }: State): Promise<SystemRecord | undefi
   return (await loadSystem(run.scenario, language)).system?.record;
 }
 
-/** Compares the run side by side with other modes or strategies. `known` is the run's case study, if already loaded. */
+/**
+ * Compares the run side by side with other modes or settings presets. `known` is the run's case study, if already
+ * loaded.
+ */
 export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
   const state = app.store.getState();
   const { scenario } = state.run;

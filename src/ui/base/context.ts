@@ -12,7 +12,7 @@ import type { Screen } from './screen.ts';
 
 export interface ShellContext {
   readonly app: App;
-  /** In a side-by-side comparison, this run's 1-based position from the left. Undefined for the first run. */
+  /** In a side-by-side comparison, this run's position from the left: 2, 3, ... Undefined for the first run. */
   readonly runIndex?: number;
   /** In a side-by-side comparison, `app` may belong to a compared run. `page` is then the main run's app. */
   readonly page?: App;
@@ -23,19 +23,21 @@ export interface ShellContext {
         readonly text: SystemText;
         /** For a run that is a variant of a case study: the original case study and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
-        /** False if a custom scenario reuses only the case study's controls and names, not its demos or narration. */
+        /**
+         * False for a custom scenario that borrows the case study's controls and names but not its demos or narration.
+         */
         readonly hasStory?: boolean;
       }
     | undefined;
   readonly words: Messages;
-  /** The kind of value that the UI text (`words`) talks about, such as minutes. Unset for money. */
+  /** The kind of value that `words` is phrased for, such as minutes or seats. Unset for money. */
   readonly kept?: ValueKind;
   /** True while the wording for the displayed kind of value (such as seats) is loading. Show no text until then. */
   readonly wordless?: boolean;
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;
-  /** True when prerendering the static HTML. Its controls must remember clicks made before the script loads. */
+  /** True when prerendering the static HTML, whose controls must remember clicks made before the script loads. */
   readonly still?: boolean;
 }
 

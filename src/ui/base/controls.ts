@@ -25,7 +25,7 @@ export function labelOf(shell: Naming, { slider }: Control, { id, mode }: Contro
   };
 }
 
-/** Selects a mode, strategy or slider position, and replays the run with the same interventions. */
+/** Applies the option that the user picked in a control, and replays the run with the same interventions. */
 export function choose({ store, actions }: App, control: Control, option: ControlOption): void {
   const state = store.getState();
   const [changes, mode] = changesTo(control, option, state);
@@ -67,7 +67,10 @@ export interface RunName {
   readonly detail: string | undefined;
 }
 
-/** Names a run by its mode or strategy. If all compared runs share that, uses the slider values that differ. */
+/**
+ * Names one of the compared runs after its mode or configuration. If all the runs would get the same name, names it
+ * after the slider values that differ between them.
+ */
 export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);
@@ -90,7 +93,7 @@ export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen
 export function useRunName(): RunName {
   const shell = useShell();
   const all = useSystems();
-  // Reads the compared runs' stores without subscribing, because they all change whenever the main store does.
+  // No need to subscribe to the compared runs' stores: they change together with the main store.
   const nameOf = (run: Chosen): RunName =>
     comparedRunName(
       shell,

@@ -43,7 +43,7 @@ export function Select<T extends string | number>(props: SelectProps<T>) {
   );
 }
 
-/** A file input whose label is the button, since the native button's text ignores the app's language. */
+/** A file input that uses its label as the button, because the native button ignores the app's language. */
 export function FileButton(props: {
   readonly className?: string;
   readonly accept?: string;

@@ -4,7 +4,7 @@ import type { StoredValueKind } from '../../store/run/focus.ts';
 import type { App } from '../../store/state/app.ts';
 import type { Screen } from './screen.ts';
 
-/** Selectable amounts per kind of value. Unlisted kinds always use 1, with no picker. */
+/** The amounts that the user can pick, by kind of value. For other kinds the amount is always 1, with no picker. */
 const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   rupees: [50, 100, 200, 300, 400, 500],
   minutes: [2, 4, 6, 9, 11, 15],
@@ -59,8 +59,8 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
 }
 
 /**
- * The index of the selected transfer: the user's choice if valid. Defaults to the second transfer, or the first if
- * there is only one.
+ * Picks one of the money transfers offered to a client, and returns its index. Without a valid choice by the user,
+ * picks the second, or the first if there is only one.
  */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
@@ -82,7 +82,7 @@ export function offeredAmount(
   const { comparedRuns, scenario } = store.getState();
   const { kept: valueKind, addsUp, isFlow } = focusOf(scenario);
   const all = amountsFor({ store }, screen);
-  // Ignore the user's chosen amount if it is no longer offered. It may have been for another unit, such as minutes.
+  // Use the amount that the user chose only if it is still offered: the unit may have changed since.
   const chosen = all.find((each) => each === screen.amounts[client]);
   const wanted = chosen ?? all[(FIRST[index] ?? 1) % all.length]!;
   const isBalance = valueKind === 'rupees' && !addsUp && !isFlow;
@@ -92,7 +92,8 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Let two clients overdraw together: offer the first up to the whole balance, and the second up to half.
+  // Cap the first client's payment at the balance, and the second client's at half the balance. Each payment is then
+  // affordable alone, but together they can overdraw.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 

@@ -6,7 +6,7 @@ export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) 
   const { rules } = useMessages();
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
-  // Hide the switch if it is on but no other mode is being simulated, unless it has focus.
+  // Hide the switch if it is on but there is no other mode to show, unless it has focus.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
   return (

@@ -7,8 +7,8 @@ import '../../report/report.css';
 import './report-print.css';
 
 /**
- * Renders a report node as React elements. `heading` replaces the tag `h2`. If given, `linked` renders each count of
- * operations, for example as a link.
+ * Renders a report node as React elements. `heading` is the tag to use in place of `h2`. `linked`, if given, wraps each
+ * count of operations, e.g. in a link.
  */
 export function rendered(
   node: ReportNode,

@@ -24,7 +24,10 @@ export interface Screen {
   readonly view: MapViewTransform;
   /** The ids of the two clients whose cards are shown. An empty string selects the default client. */
   readonly cards: readonly [first: string, second: string];
-  /** The client whose payment is shown step by step, until an operation newer than `since` (an operation id) starts. */
+  /**
+   * The client whose payment the user chose to trace, until a newer payment starts. `since` is the id of the newest
+   * payment at the time of the choice.
+   */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
@@ -50,8 +53,8 @@ export interface Screen {
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /**
-   * In a lesson, false while a prediction question in this step or the next is unanswered. The map must not give the
-   * answer away until then.
+   * False while a lesson's prediction question, in this step or the next, is unanswered. While false, the map must not
+   * give the answer away.
    */
   readonly betSettled: boolean;
   /** Duration in microseconds of the storm (a draggable area of message loss) being placed on the map, or null. */
@@ -60,7 +63,7 @@ export interface Screen {
   readonly term: Term | null;
   /** Name of the metric whose operations the `cases` panel lists. Null selects the panel's default view. */
   readonly cases: string | null;
-  /** Single-key shortcuts that the case study on screen overrides. */
+  /** The open case study's keyboard handlers, by key. They override the app's single-key shortcuts. */
   readonly keys: Readonly<Record<string, () => void>>;
 }
 

@@ -29,7 +29,7 @@ function useWanted(requests: readonly string[]): void {
   }, [requestTimeline, json]);
 }
 
-/** The operations or accounts that a metric has counted up to the playhead. Null until the worker replies. */
+/** The operations or accounts behind a metric's current value. Null until the worker replies. */
 export function useCases(reading: NamedReading | undefined): readonly CaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
   useWanted(reading ? [request] : []);
@@ -39,7 +39,10 @@ export function useCases(reading: NamedReading | undefined): readonly CaseGroup[
   );
 }
 
-/** The named metrics at the playhead; null until all are measured. `among` overrides the case study's definitions. */
+/**
+ * Returns the named metrics at the playhead, or null until all are measured. Their definitions come from `among` if
+ * given, or else from the case study.
+ */
 export function useReadings(
   names: readonly string[],
   among?: Readings,

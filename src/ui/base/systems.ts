@@ -6,7 +6,7 @@ export function useSystems(): readonly App[] {
   const shell = useShell();
   const app = shell.page ?? shell.app;
   const comparedRuns = useApp((state) => state.comparedRuns);
-  // `comparedRuns` is a dependency because the result of `app.comparedApps()` changes only when it does.
+  // `comparedRuns` is a dependency because it signals that `app.comparedApps()` has changed.
   return useMemo(
     () => [app, ...(comparedRuns.length > 0 ? app.comparedApps() : [])],
     [app, comparedRuns],

@@ -31,7 +31,7 @@ function linked(node: ReactNode, isProse: boolean): ReactNode {
   return cloneElement(node, undefined, ...inside);
 }
 
-/** Glossary terms that are also names in a custom scenario, and so must not be linked. */
+/** Glossary terms that a custom scenario uses as names. These must not link to the glossary. */
 function termsNamedIn(scenario: State['run']['scenario']): readonly Term[] {
   if (typeof scenario === 'string') return [];
   const { name, services, sites, hosts, clients, fibres, cuts } = scenario;
@@ -51,7 +51,7 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(from, to)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
-    // Wrap the pieces in one element, or a flex parent would lay out each separately. No CSS matches the made-up tag.
+    // Wrap the pieces so that a flex parent treats them as one item. The custom tag avoids all CSS rules.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);
 }
@@ -92,8 +92,8 @@ function relinkSoon(): void {
 }
 
 /**
- * Links only the first visible use of each glossary term per page, dialog or details element. Edits the DOM directly to
- * avoid re-renders and screen reader announcements.
+ * Makes only the first visible use of each glossary term a link, per page, dialog or details element. Edits the DOM
+ * directly to avoid re-renders and screen reader announcements.
  */
 function relink(): void {
   isDue = false;
@@ -111,8 +111,8 @@ function relink(): void {
 }
 
 /**
- * True if this glossary term is visible. Headings in the glossary (the only terms that are not links) always count as
- * visible. Safari before 17.4 lacks `checkVisibility`.
+ * True if this occurrence of a glossary term is visible. A glossary heading always counts as visible, and so does a
+ * link in Safari before 17.4, which lacks `checkVisibility`.
  */
 const isShown = (one: HTMLElement): boolean =>
   one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

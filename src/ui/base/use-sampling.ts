@@ -3,10 +3,7 @@ import { useStore } from 'zustand';
 import { createSampling } from '../../store/jobs/sampling.ts';
 import type { Sample, Sampling } from '../../store/jobs/sampling.ts';
 
-/**
- * The latest batch of measured runs for each `name` passed to `useSampling`. Lets a reopened panel show its numbers
- * immediately.
- */
+/** Caches the latest measurements for each `name` given to `useSampling`, so a reopened panel shows them at once. */
 const latest = new Map<string, { readonly key: string; readonly sampling: Sampling }>();
 
 function samplingOf(name: string, samples: readonly Sample[]): Sampling {
@@ -15,7 +12,7 @@ function samplingOf(name: string, samples: readonly Sample[]): Sampling {
   return latest.get(name)!.sampling;
 }
 
-/** Measures these runs in the batch worker while the component is mounted. */
+/** Simulates and measures `samples` in the background while the component is mounted. */
 export function useSampling(name: string, samples: readonly Sample[]) {
   const sampling = samplingOf(name, samples);
   const { store, start, stop } = sampling;

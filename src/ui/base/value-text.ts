@@ -11,6 +11,6 @@ export function displayValueText(
   return text === '' ? outcome.sees({ sees }) : text;
 }
 
-/** Formats a key's value briefly, to fit a value label on the map. Falls back to the number `sees`. */
+/** Formats a value for a label on the map: the text in `shown` if there is any, or else the number `sees`. */
 export const signText = (words: Messages, shown: DisplayValue | null, sees: number): string =>
   shown?.items.some((item) => item !== '') ? words.map.brief(shown) : words.outcome.sees({ sees });

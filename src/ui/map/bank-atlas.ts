@@ -36,7 +36,7 @@ function placements(
 
 export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
   ...atlas,
-  // Exclude the banks from the hosts that determine land shading, so that cutting off a bank shades no part of the map.
+  // Ignore bank hosts when shading the map by partition side, so that cutting off a bank shades no land.
   rings: atlas.rings.map((ring) => ({
     ...ring,
     hosts: ring.hosts.filter((id) => !id.startsWith('bank-')),

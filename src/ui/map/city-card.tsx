@@ -52,7 +52,7 @@ interface CardProps {
   readonly copies: readonly SignModel[];
 }
 
-/** The read-only replica popup shown on focus. `aria-hidden`, as the map label already announces the same. */
+/** A read-only popup that lists a city's replicas on focus. Screen readers skip it, because it repeats the map label. */
 export function CityPreview({ layout, box, copies }: CardProps) {
   const { x, y } = cornerOf(layout, box, copies.length * ROW.shown + 2 * PADDING);
   return (
@@ -90,7 +90,7 @@ export function CityCard({
   onDone,
 }: CardProps & {
   readonly actionOf: (host: string) => MapAction | null;
-  /** Called when a replica is chosen; equivalent to tapping a single replica's value label. */
+  /** Called when the user picks a replica in this popup. Acts like a tap on that replica's label on the map. */
   readonly onCopy: (host: string) => void;
   readonly onDone: () => void;
 }) {
@@ -125,7 +125,7 @@ export function CityCard({
   const row = copies.findIndex(({ host }) => host === chosen);
   const action = chosen === null ? null : actionOf(chosen);
   return (
-    // The handlers only stop events from reaching the map and detect loss of focus.
+    // The lint rule is off because these handlers only shield the map from events and detect loss of focus.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <fieldset
       ref={all}

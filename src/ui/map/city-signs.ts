@@ -32,8 +32,8 @@ export function citySigns(
 }
 
 /**
- * The value for a label shared by several replicas. If they disagree, the label reads "differ" and is sized to fit
- * their longest value (`room`).
+ * The value to show on a label shared by several replicas, or "differ" if they disagree. `room` is the text that sets
+ * the label's width.
  */
 function valueOf(
   { map }: Messages,

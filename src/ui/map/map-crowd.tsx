@@ -17,7 +17,7 @@ const CLIENT_MARK_OUTCOMES: readonly ClientOutcome[] = [
   'none',
 ];
 
-/** Draws the clients with one SVG path per outcome, regardless of their number. */
+/** Draws the client markers. All markers with the same outcome share one SVG path. */
 export function ClientMarks(props: {
   readonly spots: readonly Point[];
   readonly outcomes: readonly ClientOutcome[];
@@ -41,7 +41,7 @@ type Scale = Pick<MapLayout, 'kind' | 'room' | 'unit'>;
 
 /** Maximum number of boxes drawn for a queue. The count beside them gives the full length. */
 const BOXES = 8;
-/** Length from which a queue is flagged as long; well above a normal burst of messages. */
+/** A queue of at least this length is flagged as long. It is well above a normal burst of messages. */
 export const LONG_QUEUE = 24;
 /** Distance between the boxes that depict a queue, as a fraction of the queue badge's height. */
 const STEP = 0.3;

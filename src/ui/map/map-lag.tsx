@@ -1,4 +1,4 @@
-/** Shows a replica's role and replication lag. `lag` is the filled fraction of a gauge, from 0 to 1. */
+/** Draws a replica's role, and gauges for its replication lag. Each gauge takes `lag` as a fraction from 0 to 1. */
 import { letterIn } from '../../render/age-line.ts';
 import type { Point } from '../../render/geometry.ts';
 import type { SignBox } from '../../render/layout.ts';

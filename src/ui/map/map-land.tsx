@@ -101,7 +101,7 @@ export const MapLand = memo(function MapLand({
         key={washes.areas.length > 0 ? 'washed' : 'plain'}
       >
         {washes.areas.map((area, i) => (
-          // The key uses the index, because several partition sides on one landmass can share a pattern.
+          // The React key includes the index, since partition sides on one landmass can share a pattern.
           <Wash key={`${area.land}-${i}`} ids={ids} {...area} />
         ))}
       </g>

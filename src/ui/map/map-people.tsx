@@ -52,7 +52,7 @@ export function MapPeople({
   /** Called when a client's pin is activated. If undefined, the pins are not buttons. */
   onEnter: ((client: string) => void) | undefined;
 }) {
-  // In presenter view the client's initial is large enough to fill the pin.
+  // In presenter view, the first letter of the client's name is large enough to fill its map pin.
   const r = (layout.room ? 1 : 0.82) * layout.unit;
   const letter = (layout.room ? 1.5 : 1.12) * r;
   return people.map(({ client, initial, shape, label }) => {
@@ -73,7 +73,7 @@ export function MapPeople({
         data-carried={held ? '' : undefined}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !onEnter) return;
-          // Enter opens a menu and focuses it. Prevent the same key press from also activating the menu.
+          // Enter opens a menu and focuses it. Stop this key press from also choosing a menu item.
           event.preventDefault();
           onEnter(client);
         }}

@@ -23,7 +23,7 @@ export interface MapSceneProps {
   readonly washes: Washes;
   readonly plates: Plates;
   readonly drawing: boolean;
-  /** Links cut by the line that the user is drawing: link id -> position, per mille of its length. */
+  /** The links crossed by the cut that the user is drawing: link id -> crossing point along the link (0 to 1000). */
   readonly marks: ReadonlyMap<string, number>;
   /** Ids of the cut links that show a cross because a message was lost there. */
   readonly deaths: ReadonlySet<string>;

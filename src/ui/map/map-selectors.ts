@@ -123,7 +123,7 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Adds to each partition side the junctions (nodes without replicas) between its hosts, to help position its label. */
+/** Extends each side of a partition with its connected nodes that hold no replica, to help place its label. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
@@ -146,7 +146,7 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
     return curve ? [pointOnCable(curve, where)] : [];
   });
 
-/** The hosts that `focused` cannot send to: those across a partition, plus those listed by `deafTo`. */
+/** The hosts that the `focused` host cannot send to: those across a partition, plus those that `deafTo` returns. */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,

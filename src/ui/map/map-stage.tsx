@@ -66,9 +66,12 @@ export interface MapStageProps {
   readonly frameSource?: FrameSource;
   /** Dotted lines from each client's map marker to its controls at the right of the map. Wide screens only. */
   readonly tetherTo?: readonly Tether[];
-  /** The sides that result from cutting these links. By default, the connected components, named after their places. */
+  /**
+   * Returns the partition sides that cutting these links would create. The default is the network's connected
+   * components, named after their places.
+   */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
-  /** Text of the tooltip shown while drawing a cut. Null hides the tooltip. */
+  /** Text of the tooltip shown while the user drags across links to cut them. Null hides the tooltip. */
   readonly bubble?: (preview: StrokePreview) => readonly BubblePart[] | null;
   readonly onStrokeStart?: () => void;
   readonly onStrokePreview?: (preview: StrokePreview) => void;
@@ -79,17 +82,17 @@ export interface MapStageProps {
   readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
   readonly onStrokeCancel?: () => void;
   readonly onCable?: (fibre: string) => void;
-  /** Returns the action for the button shown on a selected link. If absent, only `onCable` is called. */
+  /** Returns the action to offer when the user taps a network link. If omitted, a tap only calls `onCable`. */
   readonly cableAction?: (fibre: string) => MapAction | null;
   /**
-   * Returns the action to offer when the user taps a replica's label. Without one, a tap only shows the reachable
+   * Returns the action to offer when the user taps a replica's label. With no action, a tap only shows the reachable
    * hosts.
    */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
   /**
-   * `personAction` returns the action to offer when the user taps a client on the map. Client markers become draggable
-   * buttons only if `onCarry` is set.
+   * Returns the action to offer when the user taps a client on the map. Clients are draggable buttons only if `onCarry`
+   * is set.
    */
   readonly personAction?: (client: string) => MapAction | null;
   readonly onPerson?: (client: string) => void;
@@ -118,7 +121,7 @@ export interface MapLayers {
   readonly onCables: (layout: MapLayout) => ReactNode;
   readonly onSigns: (layout: MapLayout) => ReactNode;
   readonly above: (layout: MapLayout) => ReactNode;
-  /** Hosts that cannot receive from `host`, regardless of the state of the links. */
+  /** The hosts that a block fault stops `host` from reaching. Cut links do not count. */
   readonly deafTo: (host: string) => readonly string[];
   /** Returns the layout with moved clients at their new hosts. `moved` maps client -> host. */
   readonly roamed: (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
@@ -207,12 +210,12 @@ export function MapStage(props: MapStageProps) {
     setPicked({ kind, id });
     if (kind === 'cable') props.onCable?.(id);
     else if (kind === 'person') props.onPerson?.(id);
-    // Tapping a label shared by several replicas opens a list of them instead of calling `onSign`.
+    // Skip `onSign` for a label shared by several replicas: tapping that label opens a list of them.
     else if (!replicasOfSign(model, id)) onSign?.(id);
   };
   const { stroke, carry, shown } = useCutting(props, { layout, model, cutBefore, pick, setPicked });
   const marks = new Map(stroke.marks.map(({ fibre, where }) => [fibre, where]));
-  // Use the model's partition sides, unless the user is drawing a cut that previews new ones.
+  // Show the partition's current sides or, while the user is drawing a cut, the sides that it would create.
   const groups = stroke.drawing || model.chips.length < 2 ? shown.groups : model.chips;
   const cuts = new Map([...cutBefore, ...marks]);
   const parts = withPlaces(groups, layout, new Set(cuts.keys()));

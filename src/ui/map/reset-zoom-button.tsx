@@ -9,7 +9,7 @@ const GAP = 4;
 
 const typeSize = (layout: MapLayout): number => Math.max(14, 0.95 * layout.unit);
 
-/** Bounds of the reset-zoom button, or null if hidden. Computed without the DOM so that labels can avoid it. */
+/** Bounds of the reset-zoom button, which map labels must avoid; null if hidden. Computed without the DOM. */
 export const resetZoomButtonRect = (layout: MapLayout, label: string | undefined): Rect | null => {
   if (label === undefined || layout.scale === 1) return null;
   const size = typeSize(layout);

@@ -34,7 +34,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     const at = hosts[id] ?? [0, 0];
     if (isAtHome(id, at) && MUMBAI.signs[id]) return MUMBAI.signs[id];
     const { wide } = signOn(at[0] <= middle);
-    // On a phone, put a distant host's label below its node; beside it, the label takes a quarter of the width.
+    // On a phone, put a distant host's label below its node. A label at the side takes a quarter of the map's width.
     return { wide, phone: far[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>
@@ -86,7 +86,7 @@ export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
   return { wide: spot, phone: spot };
 }
 
-/** Positions a client. A client of a distant host is drawn with that host at the map's edge. */
+/** Positions a client. If its host is off the map, the client is drawn with that host at the map's edge. */
 function personOf(
   { lon, lat, host }: ClientSettings,
   { hosts, far }: DrawnHostPositions,

@@ -31,7 +31,7 @@ interface MapHandlers extends PointerHandlers {
   readonly onFocus: (event: FocusEvent<HTMLElement>) => void;
 }
 
-/** The map's event handlers. Two fingers pan and zoom; keyboard focus pans its target into view. */
+/** The map's event handlers. Two fingers pan and zoom, and an element that gets keyboard focus is panned into view. */
 export const useMapGestures = (
   stage: RefObject<HTMLElement | null>,
   { view, layout }: MapViewport,

@@ -1,6 +1,6 @@
 /**
- * One animation loop that paints the messages and the user's cut line on canvas, so React does not render per
- * frame.
+ * Paints the messages, and the line that the user drags to cut links, on a canvas. Uses its own animation loop, so that
+ * React does not render on every frame.
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';

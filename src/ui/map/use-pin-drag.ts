@@ -43,7 +43,7 @@ export function usePinDrag(options: PinDragOptions): PinDragHandlers {
   const can = options.onCarry !== undefined;
   useEffect(() => {
     if (!can) return;
-    // Load the code for dragging a client's marker (pin). Without it, a press on a marker counts as one on the map.
+    // Lazy-load the code for dragging client pins. Until it loads, pressing a pin acts like pressing the map.
     void import('./pin-drag.ts').then(
       (part) => setCarrying((now) => now ?? new part.PinDrag(() => latest.current, setCarried)),
       () => null,

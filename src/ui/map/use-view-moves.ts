@@ -9,10 +9,10 @@ import { positionIn } from './use-stroke.ts';
 
 /** Pixels per line of wheel movement, chosen so that a three-line notch is about 100 px. */
 const LINE = 32;
-/** Zoom (log2) per pixel of wheel movement, and of a trackpad pinch, which arrives as Ctrl+wheel. */
+/** Zoom change (log2) per pixel of wheel movement. `PINCH` is for trackpad pinches, which arrive as Ctrl+wheel. */
 const WHEEL = 1 / 500;
 const PINCH = 1 / 60;
-/** Maximum zoom change (log2) per event. */
+/** Maximum zoom change (log2) per wheel event. */
 const MOST_AT_ONCE = 0.6;
 
 type Change = (view: MapViewTransform) => MapViewTransform;

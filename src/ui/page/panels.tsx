@@ -19,7 +19,7 @@ import { verdictBoard } from './verdict/verdict-place.tsx';
 
 const loads = new Map<PanelId, Load<ComponentType>>();
 
-/** Returns a panel's cached loader. Most panels share one chunk (`panels/all.ts`), as users open several. */
+/** Returns a panel's cached loader. Most panels are in one chunk, because users tend to open several. */
 function loadOf(id: PanelId): Load<ComponentType> {
   const load =
     loads.get(id) ?? (async () => (await import('../panels/all.ts')).loadPanelComponent(id));

@@ -134,8 +134,8 @@ function cutText(
 }
 
 /**
- * The cut links that caused a violation: the link that dropped the message or, if none did, the links that kept the
- * write from the replica that missed it.
+ * The cut links that caused a violation: the link that dropped a message, or else those that kept the write from
+ * reaching the replica.
  */
 export function causeLinks(
   evidence: EvidenceContext,

@@ -7,7 +7,7 @@ import { operationsWithReplies } from '../text/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];
-  /** Sort key: min(earliest completion, latest invocation) over the chain's operations. */
+  /** Orders the chains: the history index of this chain's first completion or last invocation, whichever is earlier. */
   readonly at: number;
 }
 
@@ -30,7 +30,7 @@ export function linearizationOf(
   const answers = new Set(operationsWithReplies(operations));
   const seen = new Set([...answers].map(sawOf));
   const writers = new Map<number, OperationRecord>();
-  /** For each version, the operations that read it, followed by the update that replaced it. */
+  /** Maps each version to the operations that saw it: reads first, then the update that replaced it. */
   const followers = new Map<number, OperationRecord[]>();
   for (const one of operations) {
     if (!answers.has(one) && !(one.outcome !== 'failed' && seen.has(one.id))) continue;

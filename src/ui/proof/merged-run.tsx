@@ -1,4 +1,4 @@
-/** Reports convergence, lost writes and the latest operations for CRDT data, which need not be linearizable. */
+/** Shown for CRDT data instead of a linearizability verdict: convergence, lost writes and recent operations. */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../engine/index.ts';
 import { loadProof } from '../../i18n/catalogues.ts';

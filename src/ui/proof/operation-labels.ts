@@ -1,4 +1,4 @@
-/** Labels operations in a proof by their client, adding amount and time only to disambiguate. */
+/** Labels each operation in a proof with its client's name. Adds the amount and time only if ambiguous. */
 import type { OperationRecord } from '../../engine/index.ts';
 import type { OperationLabel } from '../../i18n/proof/en.ts';
 import { amountAsked, changeVerb } from '../text/phone-text.ts';

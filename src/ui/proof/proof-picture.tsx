@@ -93,7 +93,7 @@ function Strips({ layout, picture, letter }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/** Marks on the violation diagram the first event after which no valid order of the operations is possible. */
+/** Marks the first event in the diagram after which the operations have no valid order. */
 function Since({ layout, picture }: Part) {
   const { since, top, height } = layout;
   if (!since) return null;

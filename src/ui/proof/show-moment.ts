@@ -1,7 +1,4 @@
-/**
- * Closes the panel and jumps to the moment that caused a violation. Playback later resumes from the position before the
- * jump.
- */
+/** Closes the panel and jumps to the moment that caused a violation. Playback later resumes where it left off. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
 import type { App } from '../../store/state/app.ts';
@@ -24,7 +21,7 @@ export function showMoment(
     moment: {
       violation,
       at,
-      // Save the missed write and its reader now: after seeking back, the history may not include them yet.
+      // Keep the missed write and the operation that missed it: seeking back may remove them from the history.
       operations: slice.operations.filter(({ id }) => id === missed || id === reader),
       resume: moment?.resume ?? playing,
     },

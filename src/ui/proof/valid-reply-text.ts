@@ -33,8 +33,7 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // Give up if a blind write completed before the violating operation began. Its place in the order is unknown, so no
-  // reply is certain to be valid.
+  // Blind writes cannot be ordered among the versions, so after one it is unknown which version is the newest.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {

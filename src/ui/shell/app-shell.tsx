@@ -69,7 +69,10 @@ function TermPlace() {
 const loadBugBanner: Load<ComponentType> = async () =>
   (await import('../page/bug-banner/bug-banner.tsx')).BugBanner;
 
-/** Lazy-loads the injected-bug banner when a bug is enabled, or when compared runs might have one. */
+/**
+ * Lazy-loads the banner about injected bugs. It is needed if a bug is enabled, or in a comparison, where another run
+ * may have one.
+ */
 function BugBannerSlot() {
   const wanted = useApp(
     ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
@@ -99,8 +102,8 @@ function SharedLinkSlot() {
 const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-card.tsx')).EndCard;
 
 /**
- * Renders the guided intro's closing screen, which it starts loading a few steps early. If loading has failed when the
- * intro reaches its end, the app goes straight to free play.
+ * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro ends in
+ * free play instead.
  */
 function EndPlace() {
   const actions = useActions();

@@ -13,7 +13,10 @@ import type { ShellContext } from '../base/context.ts';
 import { createScreen } from '../base/screen.ts';
 import { sharePaths } from './shared-paths.ts';
 
-/** Prerendered map sizes for 1280x720, 1440x900, 390x844 and 360x640 viewports. shell.css shows the closest. */
+/**
+ * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows
+ * the closest match.
+ */
 const STILLS = [
   { id: 'wide-16-9', kind: 'wide', size: { width: 704, height: 624 } },
   { id: 'wide-16-10', kind: 'wide', size: { width: 792, height: 792 } },
@@ -57,7 +60,7 @@ export function firstFrame(): string {
       ))}
     </div>
   );
-  // Replace repeated paths with <use> within each map only, since a <use> may not render a path in a hidden SVG.
+  // Deduplicate paths within each map, not across maps: a <use> that points into a hidden SVG might not render.
   return renderToStaticMarkup(<AppShell shell={shell} map={map} />)
     .split(/(?=<div class="map-place still")/)
     .map(sharePaths)

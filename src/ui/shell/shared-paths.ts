@@ -5,7 +5,7 @@ const WORTH_SHARING = 60;
 const MAP = /<svg class="map-layer"[^>]*>/;
 const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
-/** The shared paths go in the map's `<svg>`, so nothing can be shared without a map. */
+/** Replaces repeated SVG paths with <use> references. `part` goes into their ids to keep them unique. */
 export function sharePaths(markup: string, part: number): string {
   // The shared path definitions are stored in the map's `<svg>`, so markup without a map is returned unchanged.
   if (!MAP.test(markup)) return markup;

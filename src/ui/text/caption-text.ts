@@ -175,7 +175,7 @@ function freeText(words: Messages, state: CaptionState): CaptionText {
   );
   if (primaries.length > 0)
     return plainCaption(free.splitBrain({ names: list(primaries, words.and) }));
-  // True if every partition side answers requests by itself. Custom quorum levels can prevent that even in AP.
+  // True if each side of the partition can answer requests alone. Even in AP, custom quorums can make this false.
   const alone = slice.groups.every(({ statement }) => statement === 'answers-alone');
   const votes = isVoted(mode);
   const byLevels = isTuned(mode) || (!votes && slice.groups.length > 1 && !alone);
@@ -260,7 +260,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   return raced ? free.race : free.lag;
 }
 
-/** A sentence naming the client-only sites that are cut off from their clients' host. Null if there are none. */
+/** A sentence naming the client-only sites that are cut off, or null if there are none. */
 export function strandedText(
   words: Messages,
   { scenario, slice }: Pick<CaptionState, 'scenario' | 'slice'>,

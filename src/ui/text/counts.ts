@@ -28,8 +28,8 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
 }
 
 /**
- * Builds the table of answered requests, with one row per city. During a partition it has one row per side instead,
- * unless the scenario can split a city.
+ * Builds the table of answered requests, one row per city. During a partition it has one row per side instead, except
+ * in multi-city scenarios with several hosts in one city.
  */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;

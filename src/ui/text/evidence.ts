@@ -24,8 +24,8 @@ export function rivalsAmong(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
   /**
-   * The payments blamed for a violation, by the id of the version that they read. A group can span wallets, since all
-   * wallets have the same initial version id.
+   * The payments blamed for a violation, grouped by the version id that they read. A group may mix wallets, because
+   * every wallet starts with the same version id.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {

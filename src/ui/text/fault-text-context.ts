@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names the location of a client that uses `host`. This is the host's name, unless the client uses its default host
- * from another site. Then it is the client's home, and `home` is true.
+ * Names a client's location when it is connected to `host`. Returns the host's name, or the client's home if `host` is
+ * its default host and lies at another site.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

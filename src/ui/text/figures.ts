@@ -17,7 +17,7 @@ const GOOD_FROM = 0.945;
  */
 const BAD_BELOW = 0.25;
 
-/** Formats a share as a whole percentage, adding a decimal rather than rounding to 0 or 100. */
+/** Formats a share as a whole percentage, or with one decimal if rounding would wrongly give 0 or 100. */
 export function sharePercentText(share: number): string {
   const whole = Math.round(share * 100);
   if (whole === 100 && share < 1) return `${Math.floor(share * 1000) / 10}\u00a0%`;
@@ -57,7 +57,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** The title of the chart of lagging replicas. It adds "any data" if the service has several kinds of data. */
+/** The title of the chart of lagging replicas. If the service has several kinds of data, it says that all are counted. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

@@ -130,8 +130,8 @@ export function callName(
 }
 
 /**
- * The effect to display for a call between services. `effect` describes the original step, so it is translated for
- * calls that undo or commit (`settle`) that step.
+ * Returns the effect to display for a call between services. For an `undo` or `settle` (commit) call, `effect`
+ * describes the step being undone or committed, so it needs converting.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -154,7 +154,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // An overdue call is shown as pending, unless it took effect and is no longer being retried.
+  // A call with an overdue reply is marked as pending, unless it took effect and will not be retried.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {
@@ -177,7 +177,7 @@ export function flightLabel(
   )[flight.to];
   const call = trail?.calls.findLast((one) => one.service === service);
   if (call) return callName(speech, call);
-  // This is a call between services whose name the worker has not sent yet, so show a placeholder.
+  // The worker has not yet sent the name of this service-to-service call, so show a placeholder.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
   return trail && trail.operation.outcome !== null ? speech.says.map.status : undefined;
 }

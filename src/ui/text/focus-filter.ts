@@ -20,8 +20,8 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // Keep only the displayed service's replicas in this log line. There is no count per replica, so assume one event
-    // each.
+    // Keep only the displayed service's replicas in this log line. The line has no per-replica counts, so assume one
+    // event per replica.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

@@ -21,7 +21,7 @@ export function isAcrossIndia({ sites }: Scenario): boolean {
   return places.every((at) => isWithin(INDIA, at)) && !places.every(isInMetro);
 }
 
-/** True if most sites are in the Mumbai region. The others are drawn at the edge of that map. */
+/** True if most sites are in the Mumbai region. Any sites outside it are drawn at the edge of the Mumbai map. */
 export const isAroundMumbai = ({ sites }: Scenario): boolean =>
   sites.filter(({ lon, lat }) => isInMetro([lon, lat])).length * 2 > sites.length;
 

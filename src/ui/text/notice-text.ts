@@ -26,7 +26,7 @@ export function noticeText(words: Messages, notice: Notice): string {
       return notices.reroutedOneMore({ ...rerouted, joins: inGroupName(words, text('joins')) });
     case 'newSeed':
       return notices.newSeed({ seed: number('seed') });
-    // Fallback for when the messages about links, files and engine revisions could not be loaded.
+    // These notices have lazy-loaded text. Show a generic message if it could not be loaded.
     case 'link':
     case 'file':
     case 'otherRevision':

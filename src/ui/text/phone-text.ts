@@ -1,4 +1,4 @@
-/** The result text shown on a client's card for its last operation, limited to what the client can know. */
+/** The text in a client's panel that gives the result of its last operation. It says only what the client can know. */
 import type { Change, OperationRecord, Replacement, DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
@@ -17,7 +17,7 @@ export interface Ticket {
 export const amountIn = (change: Change | Replacement): number =>
   change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
 
-/** Returns whether to word a change as a payment or an addition. Custom operations without an amount are additions. */
+/** Picks the verb for a change in UI text. A custom operation is `pay` only if it has a positive amount. */
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
@@ -31,9 +31,9 @@ export function amountAsked(operation: OperationRecord): number {
   return op.f === 'read' ? 0 : (op.data ?? 0);
 }
 
-/** Returns the balance reported in an operation's reply, or null. */
+/** Returns the balance reported in an operation's reply, or null if the reply has none. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A key named `service:key` has no balance if it holds a list, which only records forwarded payments.
+  // If a key is named `<service>:<key>` and holds a list, it is a log of forwarded payments, not a balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
@@ -71,8 +71,8 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
 });
 
 /**
- * Describes an operation's result for the client's card. `shown` is the value that the client last saw, given only if
- * that value is not a plain number.
+ * Describes an operation's result, as displayed to its client. For a non-numeric value, `shown` is the value that the
+ * client last saw.
  */
 export function ticketText(
   words: Messages,

@@ -10,8 +10,8 @@ export interface Places {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostAt: (slot: number) => string | null;
   /**
-   * Returns the host id of replica `id` within a service. `slot` is the scenario-wide index of any replica of that
-   * service.
+   * Returns the host of a service's replica `id`. The service is identified by `slot`, the scenario-wide index of any
+   * of its replicas.
    */
   readonly hostOf: (slot: number, id: number) => string | null;
   readonly nameOf: (host: string | null) => string;

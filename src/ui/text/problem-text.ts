@@ -39,7 +39,7 @@ const namesIn =
     return typeof id === 'string' && id !== '' ? id : undefined;
   };
 
-/** Names the list item that `path` points into, e.g. "Cable causeway". Returns '' if there is none. */
+/** Names the list item that `path` points into by its kind and name, e.g. "Cable causeway". '' if there is none. */
 function thingAt(
   { words, says: editorText }: Pick<ProblemTextContext, 'words' | 'says'>,
   path: string,
@@ -60,7 +60,7 @@ export const thingName = (
   path: string,
 ): string => thingAt({ words, says: editorText }, path, namesIn(draft));
 
-/** Returns the label key for a field of a custom operation, or null for any other path. */
+/** If `path` points to an operation's argument (`change.fields`), returns the key of its label; else null. */
 function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
   const name = /\.change\.fields\.(\w+)$/.exec(path)?.[1];
   if (name === undefined) return null;

@@ -35,7 +35,8 @@ export function raftSentence(
         other: parts.replica(happening.to),
       });
     case 'appended': {
-      // Fallback name for an entry that no client wrote: mode-switch data (negative id) or a leader's no-op.
+      // If no client wrote the entry, it is either data carried over from the previous mode (negative id) or a leader's
+      // no-op.
       const what = parts.what(happening.id, happening.id < 0 ? whose.brought : whose.noOp);
       return text.appended({ place, what, index: happening.index });
     }

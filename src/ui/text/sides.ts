@@ -24,7 +24,7 @@ export const hasTornCities = (scenario: Scenario): boolean => {
   return hasCities(scenario) && new Set(cities).size < cities.length;
 };
 
-/** Maximum place names in a partition side's title. Beyond this, it names the first and counts the rest. */
+/** A partition side's title lists at most this many places. With more, it shows the first place and "+N". */
 const MOST_NAMES = 5;
 
 /** Names partition sides by their places. A split city shows its share of hosts, e.g. "Mumbai (1/3)". */

@@ -9,7 +9,7 @@ export function levelsName({ feed: { words } }: TimelineTextContext, run: Run): 
   return levels ? capital(words.rule.levels({ writes: levels.write, reads: levels.read })) : null;
 }
 
-/** Describes how `run` differs from the run on screen in quorum levels and number of clients. */
+/** Labels `run` with its quorum levels and client count, where they differ from those of the run on screen. */
 export function numbersName(context: TimelineTextContext, onScreen: Run, run: Run): string {
   const { called } = context.says;
   const levels = levelsName(context, run);

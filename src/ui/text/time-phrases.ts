@@ -84,7 +84,7 @@ export function branchDisplayName(
       return called.system;
     case 'mode': {
       const mode = modeOfRun(run) ?? 'cp';
-      // Name a tunable branch by its quorum levels, since there may be several tunable branches.
+      // Several branches may all use the tunable mode, so name such a branch by its quorum levels instead.
       const levels = isTuned(mode) ? levelsName(context, run) : null;
       return also(levels ?? called.rule({ rule: words.rules[mode].term }));
     }

@@ -47,7 +47,10 @@ export function latestOf({ flows }: RunSummary): { client: string; id: number } 
   return latest && { client: latest[0], id: latest[1].operation.id };
 }
 
-/** The client whose transaction is traced: the last to start one, unless the user has since chosen another. */
+/**
+ * The client whose transaction is traced: the one that started the latest transaction, unless the user has picked
+ * another client since then.
+ */
 export function followedIn(slice: RunSummary, chosen: Screen['followed']): string | undefined {
   const latest = latestOf(slice);
   const isChosen =

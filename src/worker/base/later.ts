@@ -1,4 +1,4 @@
-/** Defers work with a message to self, which queues behind pending messages and is never throttled. */
+/** Defers work through a `MessageChannel`, so that it runs after pending messages and is never throttled. */
 export function createLater(): (work: () => void) => void {
   const { port1, port2 } = new MessageChannel();
   let pending: (() => void) | null = null;

@@ -29,7 +29,7 @@ async function fromCache(request: Request): Promise<Response | undefined> {
   return cache.match(wanted, { ignoreVary: true, ignoreSearch: true });
 }
 
-/** Adds the CSP header to a worker script. A worker takes its CSP from its own response, and few hosts send one. */
+/** Adds the CSP header to a worker script. A worker gets its CSP only from this header, which few web hosts send. */
 const withPolicy = ({ body }: Response): Response =>
   new Response(body, {
     headers: { 'Content-Type': 'text/javascript', 'Content-Security-Policy': WORKER_POLICY },

@@ -31,8 +31,8 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // The page detects a dead worker through a Web Lock (lifeline.ts). A batch blocks the event loop, so first wait for
-  // that lock to be granted, by queuing a dummy lock request after it.
+  // The page uses a Web Lock to detect a dead worker (lifeline.ts). That lock must be granted before a batch blocks the
+  // event loop, so queue a dummy lock request behind it and wait.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

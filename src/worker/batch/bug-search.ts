@@ -8,7 +8,7 @@ import {
 import type { Bug, Run, SwarmRun } from '../../engine/index.ts';
 import type { BugSearchResult, FromTrial, HuntQuestion } from './messages.ts';
 
-/** Maximum number of runs to search: the same budget that the randomized (swarm) tests get to find any bug. */
+/** Maximum number of runs to try. The randomized (swarm) tests get the same budget to find each bug. */
 const MAX_RUNS = 2000;
 /** Maximum runs spent shrinking the failing run; small, because the user is waiting. */
 const MAX_SHRINK_RUNS = 60;

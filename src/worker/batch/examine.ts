@@ -78,7 +78,7 @@ function* answersTo(question: ToExaminer, reader: LessonEvaluator): Generator<Fr
   }
 }
 
-/** Returns the request handler. It keeps its last simulation, so that later requests can continue it. */
+/** Returns a request handler that keeps its last simulation, so that later requests can resume from there. */
 export function examiner(): (question: ToExaminer, post: (answer: FromExaminer) => void) => void {
   const reader = new LessonEvaluator();
   return (question, post) => {

@@ -3,7 +3,7 @@ import type { CustomQuorumSystem, ExperimentSample } from '../../engine/index.ts
 import type { FromTrial, MeasureQuestion } from './messages.ts';
 
 const REPORT_EVERY_MS = 250;
-/** Progress reports are costly, so the pause after a report is at least this multiple of the time taken to compute it. */
+/** Progress reports are costly. After each, wait at least this many times as long as it took to compute. */
 const BACKOFF_FACTOR = 10;
 
 export function measureExperiment(

@@ -25,7 +25,7 @@ export type ToTrial = HuntQuestion | MeasureQuestion | SampleQuestion;
 export interface BugSearchResult {
   readonly seed: number;
   readonly promise: string;
-  /** The failing run. The bug is one of its settings, so that it can be switched off. */
+  /** The failing run. The bug is injected through a run setting, so it can be switched off. */
   readonly run: Run;
   readonly breach: SwarmViolation;
 }

@@ -1,4 +1,4 @@
-/** Messages between the page and the checker worker, which handles one request at a time until closed. */
+/** Messages between the page and the checker worker. The worker handles one request at a time. */
 import type {
   ReplicaConvergence,
   OperationRecord,
@@ -31,7 +31,7 @@ export interface FileQuestion {
 
 export type ToJudge =
   | FileQuestion
-  /** Incremental update of the current run's operations, for later requests to use. */
+  /** Updates the worker's copy of the current run's operations, which later requests use. */
   | { readonly kind: 'operations'; readonly news: ListDelta<OperationRecord> }
   /** Request to export the current run's client history as a file. */
   | {
@@ -53,7 +53,7 @@ export interface JudgedHistory {
 }
 
 export interface HistoryReport {
-  /** Results per consistency model. Null if the history is not of registers, which the models require. */
+  /** Results per consistency model. Null unless the history is of registers, the only data type they apply to. */
   readonly ladder: ExplainedModelReport | null;
   readonly rules: readonly InvariantReport[];
 }

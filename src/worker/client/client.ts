@@ -130,8 +130,8 @@ export class EngineClient {
   }
 
   /**
-   * Displays a run that was simulated in advance. If the run is already on the page (`isShown`), briefly delays
-   * messages to the worker so that the browser can paint first.
+   * Displays a run that was simulated in advance. If the page has already rendered its results (`isShown`), briefly
+   * holds back messages to the worker so that the browser can paint first.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
@@ -312,8 +312,8 @@ export class EngineClient {
         this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // Ignore frames while a run loads. A run that was paused and then resumed may still answer an old frame
-        // request.
+        // Ignore frames while a run loads, since they may answer an old request from before the run was paused and
+        // resumed.
         if (this.loading) return;
         if (slice) this.listener.onSlice(slice);
         this.onFrameMessage(current, message);

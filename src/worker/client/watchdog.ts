@@ -1,5 +1,5 @@
 const SILENCE_MS = 2000;
-/** Extra timeout per operation, because a slow device takes seconds to send a long history. */
+/** Extra timeout per operation in the history, because sending a long history takes seconds on a slow device. */
 const PER_OPERATION_MS = 0.1;
 /** Timeout while the worker is loading code: before its first message, or during a fetch. */
 const LOADING_MS = 15_000;
@@ -12,7 +12,7 @@ export class Watchdog {
   private isLoadingCode = true;
   private silentMs = 0;
   private restarts = 0;
-  /** Time for which this worker has shown the run, excluding the time spent loading it. */
+  /** How long this worker has been delivering frames, not counting the time spent loading the run. */
   private shownMs = 0;
 
   get hasRunLong(): boolean {

@@ -1,4 +1,7 @@
-/** Compares operation outcomes in two runs. Their ids differ, so operations are matched by client, request and time. */
+/**
+ * Compares operation outcomes in two runs. Operation ids differ between runs, so operations are matched by client,
+ * request and time.
+ */
 import type {
   ComparedOutcome,
   OperationDifference,

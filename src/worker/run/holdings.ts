@@ -1,4 +1,4 @@
-/** Computes extra data for the map: the other services' values, and each host's contribution to a sum. */
+/** Computes extra map data: the values of services other than the displayed one, and each host's net change to a key. */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';

@@ -27,7 +27,7 @@ class Moments {
 /** How long after a user operation's reply its messages may still be in flight. */
 const AFTERMATH: Micros = 1_000_000;
 
-/** Interval between leader checks. Leaders change rarely, so checking on every call would be wasted. */
+/** How often to check for a leader change. Leaders change rarely, so there is no need to check more often. */
 const LEADERS_EVERY: Micros = 20_000;
 
 export class Horizon {
@@ -46,8 +46,8 @@ export class Horizon {
   private watchUntil: Micros = 0;
 
   /**
-   * Resumes recording the moments at which playback slows down. Discards those recorded after the simulation's current
-   * time.
+   * Restarts the search for moments at which playback should slow down, from the simulation's current time. Later
+   * moments that were already recorded are discarded.
    */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
@@ -126,7 +126,7 @@ export class Horizon {
     return changed;
   }
 
-  /** Starts tracking the user's new operations. To save work, it is called only when a user request is due. */
+  /** Starts tracking any operations that the user has issued since the last call. */
   private findOperations(simulation: Simulation): void {
     const { history } = simulation;
     for (; this.seenOperations < history.length; this.seenOperations++) {

@@ -10,16 +10,16 @@ interface Keyframe {
 const MAX_KEYFRAMES = 48;
 const MIN_KEYFRAMES = 6;
 /**
- * To save memory, one fewer keyframe (simulation snapshot) is kept for every `OPERATIONS_PER_CLONE` operations in the
- * history beyond this count.
+ * Once the history has more operations than this, fewer keyframes are kept, to save memory: one fewer for every
+ * `OPERATIONS_PER_CLONE` extra operations.
  */
 const LARGE_HISTORY = 90_000;
 const OPERATIONS_PER_CLONE = 5000;
 /** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * The maximum fraction of simulation time to spend cloning the simulation for keyframes. The true cost is about three
- * times this, because each clone causes copy-on-write copies later.
+ * Maximum time to spend cloning keyframes, as a fraction of the wall time spent simulating. The true cost is about
+ * three times higher, because copy-on-write defers some of the copying.
  */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;

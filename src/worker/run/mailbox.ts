@@ -1,4 +1,4 @@
-/** Receives the worker's messages. If one needs more than the Raft-only engine, they wait for the full engine to load. */
+/** The worker's inbox. When a message needs the full engine, all messages are queued until it has loaded. */
 import {
   composeSimulation,
   interventionNeedsFullEngine,
@@ -26,7 +26,8 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   const handle = serve({
     ...ports,
     createSimulation: (run) => {
-      // Prefer the full engine once loaded: results are the same, and it supports every intervention.
+      // Use the full engine if it has loaded. The Raft-only engine below gives the same results but lacks some
+      // interventions.
       if (fullEngine) return fullEngine(run);
       const scenario = plainRaft(run);
       if (!scenario) throw new Error('this run needs more of the engine than is here');

@@ -1,6 +1,6 @@
 /**
- * Some metrics compare the current run with the same run under another strategy or mode. This file caches those other
- * simulations, and restarts them when the user rewinds.
+ * Caches the extra simulations for metrics that compare the current run with another mode or preset. They are restarted
+ * when the user rewinds.
  */
 import type { Simulation } from '../../engine/index.ts';
 import {
@@ -19,8 +19,8 @@ export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
   /**
-   * Some metrics (`readings`) are measured on the same run under another mode or strategy. This advances those other
-   * runs to the time of `simulation`, and drops any that are no longer needed.
+   * Advances the alternative runs that `readings` need to the time of `simulation`, and drops unused ones. An
+   * alternative run is the same run under another mode or strategy.
    */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();

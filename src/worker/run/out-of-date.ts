@@ -25,7 +25,8 @@ export function outOfDate(
 }
 
 /**
- * Returns when the earliest acknowledged update missing from the CRDT value `known` finished. Null if none is missing.
+ * Finds the earliest acknowledged update that the CRDT value `known` lacks, and returns its completion time. Null if
+ * the value lacks none.
  */
 function notMergedSince(
   simulation: Simulation,
@@ -43,8 +44,8 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Skip a replica if the client's value (`known`) includes that replica's last update. Earlier updates can look
-    // missing when they have merely cancelled out, like an add and a remove.
+    // Test only each replica's last update: if `known` has it, it has the earlier ones too. Those could falsely look
+    // missing if they cancel out, like an add and a remove.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
@@ -80,8 +81,8 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
 }
 
 /**
- * The operations that led to a version. For a blind write, that includes every operation that finished before the write
- * began.
+ * The operations that led to a version. A blind write is treated as depending on every operation that finished before
+ * it began.
  */
 function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {
   const chain: OperationRecord[] = [];

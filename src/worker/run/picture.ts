@@ -164,7 +164,8 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       up,
       paused,
       role: facts?.role ?? 'member',
-      // Report 0 for non-leaders: a candidate's rising term would re-render the map's labels on every election.
+      // Report only a leader's term. A candidate's term rises with every election, which would keep re-rendering the
+      // map's labels.
       term: facts?.role === 'leader' ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),

@@ -149,8 +149,8 @@ export class QueryRunner {
   }
 
   /**
-   * Finds when the replicas stopped changing, by replaying the run until they hold the same versions as in `scout`, a
-   * simulation that is further ahead. The replay starts at time `from`.
+   * Finds when the replicas stopped changing, by replaying from time `from` until they match their final state in
+   * `scout`.
    */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);
@@ -178,7 +178,7 @@ export class QueryRunner {
     this.report({ kind, question, by, direction, at, lines, end: null });
   }
 
-  /** Reports that there is no next or previous event. `end` is where presenter view should stop instead, or null. */
+  /** Tells the page that there is no event to step to. Presenter view then jumps to the time `end`, if given. */
   private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
     this.report({ kind, question, by, direction, at: null, lines: [], end });
   }

@@ -59,8 +59,8 @@ const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
 /**
- * To save memory, the displayed simulation is recloned from a keyframe after this many new operations. A clone shares
- * its keyframe's history.
+ * To save memory, the displayed simulation is replaced after this many new operations by a fresh clone of a keyframe,
+ * which shares the keyframe's history.
  */
 const WORTH_SHARING = 5000;
 
@@ -74,7 +74,7 @@ export class RunHost {
   private begunAt: Micros;
   private playhead: Micros;
   private shown: Simulation;
-  /** The length of the operation history that `shown` shares in memory with its keyframe. */
+  /** How many operation records the displayed simulation shares with the keyframe it was cloned from. */
   private shared = 0;
   private scout: Simulation;
   private keyframes: Keyframes;
@@ -143,8 +143,8 @@ export class RunHost {
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Simulate urgently up to `soon`: just past the playhead, or the furthest time played so far (`frontier`) if that
-    // is later.
+    // Simulate at full priority up to `soon`, then at low priority up to `target`. `frontier` is the furthest time
+    // played so far.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -204,7 +204,7 @@ export class RunHost {
     this.inside.forget();
   }
 
-  /** Applies interventions just after `time` as one undo step. Starts a new branch if later times were already shown. */
+  /** Applies interventions just after `time`, as one undo step. Intervening in the past forks the timeline. */
   intervene(time: Micros, ...requested: readonly UntimedIntervention[]): InterventionResult {
     const now = Math.floor(time);
     const at = now + 1;
@@ -230,7 +230,7 @@ export class RunHost {
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
-  /** Repairs all faults active at `time`, as read from the simulation rather than from a rendered frame. */
+  /** Repairs all faults that are active in the simulation at `time`. */
   repairAll(time: Micros): InterventionResult {
     this.show(Math.floor(time));
     return this.intervene(time, ...repairInterventions(this.shown));
@@ -257,7 +257,7 @@ export class RunHost {
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
     const same = first.at - 1;
-    // If playback continued after the undo, save that part as a branch, since redo would discard it.
+    // Redo would discard whatever was played since the undo, so save that as a branch.
     if (this.frontier > this.begunAt) this.leaveBranch(same);
     this.undone = this.undone.slice(0, -1);
     const earlier = this.run.interventions.filter(({ at }) => at <= same);
@@ -294,7 +294,7 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // This host is being reused for a newly loaded run, so reset the update throttle and subscriptions.
+    // The checkpoint counts as a newly loaded run, so reset the update throttle and subscriptions.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -323,7 +323,10 @@ export class RunHost {
     this.restartHorizon();
   }
 
-  /** Replaces the run's interventions. Old and new agree up to the time `same`, so only later results are discarded. */
+  /**
+   * Replaces the run's interventions. The old and new lists are identical up to the time `same`, so results up to then
+   * are kept.
+   */
   private replayed(
     interventions: Run['interventions'],
     same: Micros,
@@ -347,8 +350,8 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // The look-ahead simulation (`scout`) has reached the playhead. Display a clone of it, to avoid simulating the same
-    // period twice.
+    // If the look-ahead simulation (`scout`) has just reached the playhead, display a clone of it instead of simulating
+    // the same period again.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -388,8 +391,8 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // Re-clone the keyframe from time to time to save memory: a fresh clone shares the keyframe's operation history
-    // instead of holding a second copy.
+    // A clone shares the keyframe's operation history. To save memory, clone again once the displayed simulation would
+    // hold many operations of its own.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

@@ -1,4 +1,4 @@
-/** The engine worker's message handling, independent of the Worker API. It simulates between messages. */
+/** Handles the engine worker's messages, and simulates ahead while idle. Independent of the Worker API. */
 import type { Run, Simulation } from '../../engine/index.ts';
 import { FeedSender } from '../shared/feed-delta.ts';
 import type {
@@ -20,13 +20,13 @@ export interface ServePorts {
   readonly post: (message: FromWorker, transfer: ArrayBuffer[]) => void;
   /** Schedules a callback to run after pending messages have been handled. */
   readonly later: (work: () => void) => void;
-  /** Lazy-loads the class that answers queries and calls back with it, or with null if loading fails. */
+  /** Lazy-loads `QueryRunner` and passes it to `then`, or passes null if loading fails. */
   readonly studies: (then: (kind: typeof QueryRunner | null) => void) => void;
 }
 
 /** How long, in real milliseconds, the worker simulates ahead of the playhead in one go. */
 const SLICE_MS = 8;
-/** Wall time spent catching up to a requested frame before replying. */
+/** Wall-clock time that the worker may spend simulating towards a requested frame before it replies. */
 const FRAME_MS = 8;
 /** Interval between metrics updates during a seek. A quicker seek sends no update, which avoids chart flicker. */
 const PROGRESS_MS = 125;

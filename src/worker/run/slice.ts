@@ -110,7 +110,7 @@ function leaderOf(simulation: Simulation, { service }: Focus): string | null {
   return best ? (simulation.scenario.hosts[best.host]?.id ?? null) : null;
 }
 
-/** Returns the time since which at least one link has been cut continuously, or null if none is cut. */
+/** Returns the start of the current unbroken period with at least one link cut, or null if no link is cut. */
 function cutSinceOf(run: Run, simulation: Simulation): Micros | null {
   if (simulation.cuts.every((where) => where < 0)) return null;
   const cut = new Set<string>();
@@ -127,7 +127,7 @@ function cutSinceOf(run: Run, simulation: Simulation): Micros | null {
   return since;
 }
 
-/** For a user operation awaiting a quorum: how many replies its replica has, and how many it needs. */
+/** While a user's operation awaits a quorum, returns how many replies the coordinator has and needs. */
 function gatheringOf(simulation: Simulation): RunSummary['gathering'] {
   const open = simulation.hands.filter((record) => record.outcome === null);
   if (open.length === 0) return null;
@@ -152,7 +152,7 @@ function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
 /** Maximum policy changes in a run summary, to bound its size if a policy oscillates. */
 const POLICY_CHANGES = 2000;
 
-/** Fields that change with every message. Excluded from `sliceKey`, or every summary would count as changed. */
+/** Fields that change with every message. `sliceKey` ignores them; otherwise every run summary would look new. */
 const VOLATILE_FIELDS = [
   'time',
   'prefixHash',
@@ -168,7 +168,7 @@ const VOLATILE_FIELDS = [
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // Compare these lists by length only. When an operation finishes, `rest.meters` changes, so that is detected too.
+  // These lists can be compared by length alone. When an operation finishes, no length changes, but `rest.meters` does.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

@@ -12,7 +12,7 @@ export function faultTimes(intervention: Intervention): readonly Micros[] {
     : [intervention.at];
 }
 
-/** Reads the times of events that the timeline can step to. Each call returns only those since the previous call. */
+/** Collects the event times that the timeline can step to. Each `read` returns only the new ones. */
 export class StepReader {
   private since: Micros = -1;
   private noted = 0;
@@ -44,7 +44,7 @@ export class StepReader {
     const decision = [...answers, ...led];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
-    // With background traffic, presenter view stops only at user operations, to avoid far too many stops.
+    // With background traffic, presenter view would pause far too often, so pause only for the user's operations.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
     const narrated = [
       ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),
@@ -69,7 +69,7 @@ export class StepKeeper {
     narrated: [],
   };
 
-  /** Returns the event times of each kind in ascending order. The next call appends to the same arrays. */
+  /** Returns the sorted event times for each kind of event. The arrays are reused: later calls append to them. */
   read(simulation: Simulation): Steps {
     const news = this.reader.read(simulation);
     for (const [stride, moments] of Object.entries(this.times))

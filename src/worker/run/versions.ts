@@ -1,4 +1,4 @@
-/** Works out which values the UI marks as stale, by tracing the version that each update read (`seen`). */
+/** Decides which values the UI marks as stale: those that do not derive from the latest acknowledged writes. */
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
 import { INITIAL } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
@@ -35,8 +35,8 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 }
 
 /**
- * Returns the newest acknowledged version at each replica, and the newest overall. A value that misses any of them is
- * stale.
+ * Returns the versions that a value of `key` must incorporate to be up to date: the newest acknowledged one at each
+ * replica, and the newest acknowledged one overall.
  */
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
@@ -51,7 +51,7 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   return [...living];
 }
 
-/** Returns the writes that `version` has missed: the versions in `living` that it does not descend from. */
+/** Returns the writes that `version` is missing: the versions in `living` that it does not descend from. */
 export const missedBy = (
   simulation: Simulation,
   version: VersionId,

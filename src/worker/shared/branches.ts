@@ -8,10 +8,10 @@ import type { Intervention, Micros } from '../../engine/index.ts';
 import type { RunCheckpoint } from './messages.ts';
 import type { Branch } from './slice-types.ts';
 
-/** Maximum number of branches; the oldest are dropped. */
+/** Maximum number of saved alternative runs (branches). The oldest are dropped first. */
 const MAX_BRANCHES = 64;
 
-/** Returns `branches` with the current run added or updated, as a branch that the user left at `leftAt`. */
+/** Adds the current run to `branches`, or updates its entry. `leftAt` is the time the user left the run. */
 export function saveBranch(
   { branches, run, frontier }: RunCheckpoint,
   leftAt: Micros,
@@ -28,8 +28,8 @@ export function saveBranch(
 }
 
 /**
- * Returns the branch that saved the old timeline when the `newest` interventions were made in the past. Undefined if
- * they did not fork the run.
+ * Returns the branch for Undo to restore: the timeline that was saved when the `newest` interventions forked the run.
+ * Undefined if they did not fork it.
  */
 export function endedBy(
   newest: readonly Intervention[],

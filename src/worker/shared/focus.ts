@@ -16,26 +16,32 @@ export interface Focus {
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly kept: StoredValueKind;
-  /** True if the key is a public display board. A board shows what a read would return, not the stored value. */
+  /**
+   * True if the key is shown on a public display board, which shows what a read would return instead of the stored
+   * value.
+   */
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
-  /** True if the service runs multi-step operations that call other services, and stores no value itself. */
+  /** True if the service stores no value itself, and instead runs multi-step transactions across other services. */
   readonly isFlow: boolean;
-  /** True if the service runs multi-step transactions (`isFlow`) whose requests name a payee. */
+  /** True if the service transfers money from a payer to a payee, in a multi-step transaction. */
   readonly isTransfer: boolean;
-  /** True if only other services (such as card terminals) call this one, in their multi-step transactions. */
+  /** True if another service, such as a card terminal, accesses this key in its multi-step transactions. */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly addsUp: boolean;
   /** True if the value is checked for linearizability: it is neither a CRDT nor a log of changes. */
   readonly isRegister: boolean;
   /**
-   * Which check on money applies. `moneyCreated` checks that no money is created, and `reconciliation` that the account
-   * balances agree with what clients were told.
+   * Selects the invariant to check. `moneyCreated`: no money is created. `reconciliation`: account balances agree with
+   * what clients were told.
    */
   readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
-  /** True if other services (e.g. card terminals) approve payments alone, and the service shown reconciles them later. */
+  /**
+   * True if other services (e.g. card terminals) approve payments on their own, and the displayed service reconciles
+   * those payments later.
+   */
   readonly hasFrontServices: boolean;
 }
 
@@ -49,12 +55,12 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   minutes: 'set',
   platform: 'set',
   board: 'set',
-  // Lists and texts have their own custom operations.
+  // Lists and texts are changed by their own operations, not by pay, add or set.
   list: null,
   text: null,
 };
 
-/** Maps a data type to the kind of value shown for keys that declare no unit. The default is rupees. */
+/** The kind of value to show for each data type, if the key declares no unit. Unlisted types show rupees. */
 const BARE: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
@@ -128,7 +134,7 @@ export function focusOf({ services, clients, shown }: Scenario): Focus {
   return focusFor(services, service, key);
 }
 
-/** Returns the scenario with `shown` as the service and key to display, or unchanged if they do not exist in it. */
+/** Sets the service and key to display. Returns the scenario unchanged if it has no such service or key. */
 export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): Scenario =>
   shown && scenario.services[shown.service]?.initial[shown.key] !== undefined
     ? { ...scenario, shown }
@@ -148,8 +154,8 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
     const seen = new Map<StoredValueKind, Focus>();
     for (const key of Object.keys(settings.initial)) {
       const option = focusFor(services, service, key);
-      // Do not offer card terminals or payment orders as views of their own. They only forward payments to another
-      // service, and are displayed together with that service's accounts.
+      // Do not let the user select card terminals or payment orders. They only forward payments to another service, and
+      // are displayed together with that service's accounts.
       const isFrontEnd = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
       if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
     }
@@ -175,8 +181,8 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
 }
 
 /**
- * The key that a user-controlled client acts on: its own key if that has the same value type as the displayed key,
- * otherwise the displayed key.
+ * The key that a user-controlled client acts on. The client uses its own key, unless the displayed key holds a
+ * different type of value, in which case it uses the displayed key.
  */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;

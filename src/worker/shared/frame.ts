@@ -83,7 +83,7 @@ export interface FlightFrame {
   /** Endpoints: a replica's index (slot), or -(c + 1) for client c. */
   readonly from: number;
   readonly to: number;
-  /** Index of the link that the message is on or waiting to enter; -1 between a client and its site. */
+  /** Index of the link that the message is on or waiting to enter; -1 if it is on a client's access link. */
   readonly fibre: number;
   /** Index of the client whose access link the message is on, otherwise -1. */
   readonly client: number;
@@ -105,7 +105,7 @@ export interface FlightFrame {
 
 export interface Frame {
   readonly time: Micros;
-  /** 32-bit prefix of the trace hash over every event up to `time`. */
+  /** The first 32 bits of the trace hash, which covers every event up to `time`. */
   readonly prefixHash: number;
   /** Replica states, ordered by service and then by replica. */
   readonly replicas: readonly ReplicaFrame[];

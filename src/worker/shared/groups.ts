@@ -52,7 +52,10 @@ const FIXED_SIZES: Partial<Record<ConsistencyLevelName, number>> = {
   THREE: 3,
 };
 
-/** Returns how many of `of` replicas a consistency level requires. For regional levels, `of` is one region's count. */
+/**
+ * Returns how many replicas a consistency level requires. `of` is the replica count (of one region, for a regional
+ * level).
+ */
 function levelSize(level: ConsistencyLevelName | number, of: number): number {
   if (typeof level === 'number') return level;
   return level === 'ALL' ? of : (FIXED_SIZES[level] ?? Math.floor(of / 2) + 1);
@@ -61,7 +64,7 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/** The hosts that may store replicas. If coordinators store no data, the hosts that clients connect to are excluded. */
+/** The hosts that may store replicas. With coordinator-only nodes, this excludes the hosts that clients use. */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -127,7 +130,9 @@ interface Known {
   /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /** Whether each of these hosts can serve reads and writes. Null if the protocol needs a majority of voters (Raft). */
+  /**
+   * Whether each of these hosts can serve reads and writes. Null if both simply need a majority of voters, as in Raft.
+   */
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
@@ -146,7 +151,7 @@ export function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/** Returns whether each of `hosts` can serve reads and writes, given that reads past the staleness bound are refused. */
+/** Returns whether each host can serve reads and writes. A host refuses reads if its data is too stale. */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -197,8 +202,7 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Sort from largest to smallest. Reversing breaks ties in favour of the later side, so that the earlier side keeps
-  // its fill pattern if the later one splits.
+  // Sort largest first. The later side wins a tie, so that splitting it leaves the earlier side's pattern unchanged.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
@@ -215,15 +219,15 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // False if the mode has no voters and there is no live state, so majorities say nothing about a side.
+  // True if majorities can be computed: the live replica state is `known`, or the mode has voters.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Say what each side can serve only during a partition. Stay silent with injected bugs or shards, which could make
-  // the statement false.
+  // State what each side can serve only during a partition. Omit the statement if the scenario has injected bugs or
+  // shards, since it could then be false.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

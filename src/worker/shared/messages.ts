@@ -35,7 +35,7 @@ export function checkpointOf(run: Run, playhead: Micros): RunCheckpoint {
   return { run, playhead, frontier: playhead, branches: [], undone: [] };
 }
 
-/** An intervention without its time, which comes from the frame that the user acted on. */
+/** An intervention without its time. The time is filled in from the frame that the user acted on. */
 export type UntimedIntervention = Intervention extends infer I
   ? I extends Intervention
     ? Omit<I, 'at'>
@@ -46,7 +46,7 @@ export type ToWorker = { readonly runId: RunId } & RunRequest;
 
 type RunRequest =
   /**
-   * Loads a run into the worker. It replaces the run with id `from`, if given, and reuses that run's simulation where
+   * Loads a run into the worker. If `from` is given, the new run replaces that run and reuses its simulation where
    * possible.
    */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
@@ -93,7 +93,7 @@ type RunRequest =
   | { readonly type: 'branches'; readonly branches: readonly Branch[] }
   /** Asks for data that the current frame does not contain. A newer query of the same kind replaces this one. */
   | { readonly type: 'study'; readonly study: RunQuery }
-  /** `rest` pauses simulation of the run and keeps its state, until `resume` or `drop`. */
+  /** `rest` suspends the run's simulation but keeps its state, `resume` continues it, and `drop` discards the run. */
   | { readonly type: 'rest' | 'resume' | 'drop' };
 
 export type RunQuery =
@@ -132,8 +132,8 @@ export interface Stepped {
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * Where presenter view stops if no event was found. Stepping back, this is the run's start. Stepping forward, it is
-   * when the replicas' values stop changing.
+   * Where presenter view jumps if no event was found. Stepping back, it is the run's start; stepping forward, it is the
+   * last time that a replica's value changed.
    */
   readonly end: Micros | null;
 }
@@ -189,7 +189,7 @@ export interface InterventionResult {
 
 export type RunFailure = 'broke' | 'notFetched';
 
-/** The estimated cost for another worker to simulate the run up to the same time. */
+/** The estimated time and memory that another worker would need to simulate this run up to `until`. */
 export interface Cost {
   /** The estimated real time, in milliseconds, that another worker would need to simulate the run this far. */
   readonly ms: number;

@@ -12,9 +12,9 @@ type Item = readonly [number, OperationRecord];
 export interface Packed {
   /** The number of templates (values shared by many records) that earlier batches have already sent. */
   readonly known: number;
-  /** The shared record parts that are new in this batch. The receiver caches them, and records refer to them by index. */
+  /** Shared record parts that are new in this batch. The receiver caches them; records refer to them by index. */
   readonly templates: readonly Part[];
-  /** Parts used by only one record. `numbers` refers to them by negative index: -1 is the first, -2 the second. */
+  /** Values that only one record uses. `numbers` refers to the first as -1, the second as -2, and so on. */
   readonly singles: readonly Part[];
   readonly numbers: Float64Array;
 }
@@ -25,7 +25,7 @@ const ABSENT = NaN;
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
-/** True if a reply's values are plain numbers. Only such replies are alike often enough to share a template. */
+/** True if a reply's values are plain numbers. Other replies vary too much to be worth deduplicating. */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 
@@ -105,7 +105,7 @@ export class Unpacker {
       if (index === undefined) return undefined;
       return index < 0 ? singles[-1 - index] : templates[index];
     };
-    // Share one object per version among the records that saw it.
+    // Operation records that saw the same version share one `Value` object.
     const values = new Map<number, Value>();
     const value = (): Value | undefined => {
       const id = maybe();

@@ -53,7 +53,7 @@ type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seco
 
 const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [] };
 
-/** True if two records, possibly from different simulation clones, are one operation in the same state. */
+/** True if two records describe the same operation in the same state, even across simulation clones. */
 const isSameState = (sent: OperationRecord | undefined, now: OperationRecord): boolean =>
   sent?.id === now.id && sent.finishedIndex === now.finishedIndex;
 
@@ -63,8 +63,8 @@ export class SliceSender {
   private run: Run | undefined;
 
   /**
-   * Encodes a run summary as a delta from the last one sent. Reuse the same `run` object only while its interventions
-   * are unchanged; reuse makes the comparison cheaper.
+   * Encodes a run summary as a delta from the last one sent. For a faster comparison, pass the same `run` object as
+   * last time, but only if its interventions have not changed.
    */
   pack(slice: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;
@@ -83,7 +83,7 @@ export class SliceSender {
   }
 }
 
-/** Interns the strings in `item`. Each worker message has its own copies, which add up to megabytes in a long run. */
+/** Interns the strings in `item`. Otherwise the duplicates in worker messages waste megabytes in a long run. */
 function shareStrings(item: object, known: Map<string, string>): void {
   const fields = item as Record<string, unknown>;
   for (const name in fields) {

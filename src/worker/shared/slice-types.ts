@@ -38,7 +38,7 @@ export interface Branch {
 
 /** A partition side: hosts that can reach each other. A single group means that there is no partition. */
 export interface Group {
-  /** The side's name in the scenario's predefined partitions (e.g. 'south'), else its sites' names. */
+  /** The side's name, such as 'south', if the scenario defines one; otherwise the names of its sites. */
   readonly name: string;
   readonly hosts: readonly string[];
   /** Fill pattern: 1 stripes, 2 plain, 3 dots. */
@@ -70,7 +70,7 @@ export interface Phone {
   readonly last: OperationRecord | null;
   /** True if the client is still waiting for a reply about a key other than `key`. */
   readonly waits?: true;
-  /** How long the balance has been stale, in microseconds, or null. Known to the simulator, not the client. */
+  /** How long the client's last known balance has been stale, in µs, or null. Only the simulator knows this. */
   readonly outOfDateBy: Micros | null;
   readonly session: SessionStatus;
 }
@@ -122,11 +122,11 @@ export interface RunSummary extends Holdings {
   readonly sold: StockSales | null;
   /** Maps the id of each cut link to where it was cut, in thousandths of the link's length. */
   readonly cuts: Readonly<Record<string, number>>;
-  /** The time at which the current period with at least one cut link began, or null if no link is cut now. */
+  /** The start of the current period with at least one link cut, or null if no link is cut now. */
   readonly cutSince: Micros | null;
   /**
-   * The value that each replica displays, for data types that are not numbers. Null for numeric values, which the UI
-   * takes from the animation frame instead.
+   * Each replica's displayed value, for non-numeric data types. Null for numbers, which the UI reads from the animation
+   * frame.
    */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
@@ -139,7 +139,7 @@ export interface RunSummary extends Holdings {
   /** Hosts that hold a replica of the key being viewed. */
   readonly keepers: readonly string[];
   readonly groups: readonly Group[];
-  /** By host, the requests that its replica must refuse for lack of a quorum. */
+  /** For each host, which requests its replica must refuse because it cannot reach a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
   /**
    * The latest changes made by adaptive policies. Set only if the displayed service has a policy, even a disabled one.
@@ -165,10 +165,7 @@ export interface RunSummary extends Holdings {
   readonly blockTree?: BlockTree;
   readonly leader: string | null;
   readonly meters: Meters;
-  /**
-   * While the replica `host` is failing to reach a quorum: how many replies it has and how many it needs. Otherwise
-   * null.
-   */
+  /** While a user's request waits for a quorum: how many replies the replica `host` has and needs. Otherwise null. */
   readonly gathering: {
     readonly host: string;
     readonly have: number;
@@ -178,8 +175,8 @@ export interface RunSummary extends Holdings {
 }
 
 /**
- * A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null if the follower's fork of the log has no live
- * primary.
+ * A replica's role. In a split brain, `primaries` is above 1. `lag` is null if the follower has no live primary to
+ * follow.
  */
 export type ReplicationRole =
   | { readonly role: 'down' }
@@ -222,14 +219,14 @@ export interface ServiceSign {
 
 export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
-  /** By host, the sum of the acknowledged writes sent to it. Only for values that are sums of writes. */
+  /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
   /**
-   * For each host, the sum of the acknowledged writes that it is missing. A host that is less than a second behind is
-   * omitted.
+   * For each host, the total of the acknowledged writes that have not reached it. Omits hosts less than a second
+   * behind.
    */
   readonly lacking?: Readonly<Record<string, number>>;
-  /** By host, the keys that are below zero there. */
+  /** For each host, the keys whose value on that host is negative. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
 }
 

@@ -85,8 +85,8 @@ const takenSpot = ({ ended, endedAt }: Passage): Spot => ({ place: ended, at: en
 interface Cones {
   readonly litOf: (passage: Passage) => Lit;
   /**
-   * How an event relates to the selected diagram item. `line` is the event's row and `place` its index in the global
-   * event order.
+   * Whether an event is in the causal past or future of the diagram's selection. The event is given by its row (`line`)
+   * and its index among all events (`place`).
    */
   readonly at: (line: number, place: number) => Lit;
   readonly reaches: readonly CausalRange[];
@@ -125,10 +125,10 @@ interface End {
 }
 
 interface Ends {
-  /** The selected diagram item's first and last event, or null if it has none yet. */
+  /** The first and last events of the item selected in the diagram. Each is null if it has not happened yet. */
   readonly first: End | null;
   readonly last: End | null;
-  /** Ids of the selected operation's messages, or of the selected message and those that caused it. */
+  /** Ids of the selection's messages: all those of an operation, or one message and those that caused it. */
   readonly own: ReadonlySet<number>;
 }
 

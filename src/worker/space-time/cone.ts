@@ -18,7 +18,10 @@ export interface CausalHop {
   readonly taken: Spot | null;
 }
 
-/** An event's causal past or future, given by its boundary: each process's last past event, or first future event. */
+/**
+ * An event's causal past or future. For each process it stores only the boundary: the last event in that past, or the
+ * first in that future.
+ */
 export type Cone = ReadonlyMap<Endpoint, Spot>;
 
 export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
@@ -45,7 +48,7 @@ export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot)
   return cone;
 }
 
-/** True if the message's delivery lies in `cone`, an event's causal past, so it could have influenced that event. */
+/** True if the message could have influenced an event: it was delivered in that event's causal past (`cone`). */
 export const inPast = (cone: Cone, { to, taken }: CausalHop): boolean =>
   taken !== null && taken.place <= (cone.get(to)?.place ?? -1);
 

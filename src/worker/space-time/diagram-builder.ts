@@ -10,7 +10,7 @@ import { buildDiagram } from './build-diagram.ts';
 
 export interface DiagramBuilderPorts {
   readonly createSimulation: (run: Run, watching: SimulationOptions) => Simulation;
-  /** Wall time in milliseconds, for budgets only. */
+  /** Wall-clock time in milliseconds. Used only to budget computing time. */
   readonly wallMs: () => number;
 }
 

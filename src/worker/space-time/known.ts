@@ -1,4 +1,4 @@
-/** A view of the log and simulation as of an earlier time: replies that came later appear as still pending. */
+/** A view of the log and simulation as of an earlier time. Operations that finished later appear as pending. */
 import type {
   Flight,
   Micros,

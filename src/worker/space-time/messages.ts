@@ -36,7 +36,7 @@ export interface DiagramFilter {
   readonly until: Micros;
   /** Simulated time that fits in the diagram's width, after idle periods are collapsed. */
   readonly span: Micros;
-  /** The service and key being viewed. Undefined if the run offers no choice of them. */
+  /** The service and key being viewed. Undefined if the run has only one to view. */
   readonly shown?: NonNullable<Scenario['shown']>;
   /** Indices of the clients that get their own row in the diagram. */
   readonly people: readonly number[];
@@ -45,7 +45,7 @@ export interface DiagramFilter {
   readonly line: number | null;
   /** Shows only this operation's messages; 0 shows all. */
   readonly operation: OperationId;
-  /** If true, repeated events are hidden and the time that they took is collapsed. */
+  /** If true, the diagram hides repeated events and compresses the period in which they occur. */
   readonly folded: boolean;
   readonly chosen: DiagramSelection | null;
 }
@@ -58,7 +58,7 @@ export type ToDiagramWorker =
   | { readonly kind: 'run'; readonly run: Run }
   /** Requests a diagram, replacing any unanswered request. */
   | { readonly kind: 'look'; readonly sight: DiagramFilter }
-  /** Requests a trace file of this interval. A Perfetto trace always starts at time 0. */
+  /** Requests a trace file for the interval between `from` and `until`. A Perfetto trace always starts at time 0. */
   | {
       readonly kind: 'write';
       readonly format: TraceFormat;
@@ -110,7 +110,7 @@ export interface DiagramMessageDetails {
   readonly kind: 'message';
   readonly message: DiagramMessage;
   readonly payload: Payload;
-  /** The event that started the chain of messages leading to this one. Null if it was an unidentifiable timer. */
+  /** The request, timer or boot that began the chain of messages leading to this one. Null if unknown. */
   readonly beginning: ChainOrigin | null;
   /** The messages that caused this one, oldest first. `earlier` counts older causes that are left out. */
   readonly chain: readonly DiagramMessage[];

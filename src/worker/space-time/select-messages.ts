@@ -67,8 +67,8 @@ class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
   /**
-   * Records a message and returns true if it repeats the previous one. A nonzero `own` limits the comparison to that
-   * operation's messages.
+   * Records a message and returns true if it is a repeat. A non-zero `own` is an operation id: the message is then
+   * compared only within that operation.
    */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
@@ -95,14 +95,14 @@ function answerTo({ flight }: Passage, filter: DiagramFilter): Answer {
 }
 
 /**
- * True if a message is a repeat of the previous one (`before`), so that the diagram may omit it. Heartbeats never count
- * as repeats, because a user who turns them on wants to see them all.
+ * True if a message repeats the previous one (`before`) and can be left out of the diagram. Heartbeats are never left
+ * out, because a user who turns them on wants to see them all.
  */
 function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean): boolean {
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // Be stricter if the message serves a client shown in the diagram (`own`): only a non-request that follows a dropped
-  // message is a repeat.
+  // For a client shown in the diagram (`own`), keep every request. Omit other repeats only if the previous message was
+  // dropped.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

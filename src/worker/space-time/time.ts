@@ -1,7 +1,7 @@
-/** Chooses the diagram's time intervals, collapsing idle ones so that distant related events fit together. */
+/** Lays out the space-time diagram's time axis. Idle periods are collapsed, so related events fit on screen. */
 import type { Micros } from '../../engine/index.ts';
 
-/** The diagram never reaches further back than this, however idle the run was. */
+/** The longest time span that the diagram looks back over, even if the run was idle. */
 export const REACH: Micros = 60_000_000;
 
 export interface DiagramStretch {

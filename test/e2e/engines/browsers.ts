@@ -59,7 +59,7 @@ function freePort(): Promise<number> {
   });
 }
 
-/** Drives WebKit with plain WebDriver HTTP requests; too few are needed to justify a library. */
+/** Drives WebKit through raw WebDriver HTTP requests. A library is not worth adding for so few requests. */
 async function openWebKit(address: string): Promise<BrowserDriver> {
   const { driver, browser, screen } = found('WebKit', 'webkit2gtk-driver xvfb xauth', findWebKit());
   const port = await freePort();

@@ -11,7 +11,7 @@ export const CATALOGUES: Readonly<Record<Language, Messages>> = {
   hi,
 };
 
-/** Stores a language preference before the page loads. It overrides the language in a link. */
+/** Stores a language preference before the page loads. It overrides the language in a share link. */
 export const presetLanguage = (
   page: Page,
   language: Language,

@@ -84,7 +84,7 @@ function findDefects(): string[] {
   const isAbove = (cover: Element, one: Element): boolean => {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
-    // A shared link's banner may cover content if the page scrolls, since the user can then scroll it into view.
+    // A shared link's banner may cover content if the user can scroll that content into view.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;
@@ -330,7 +330,7 @@ function findDefects(): string[] {
   };
   const checkControls = (): void => {
     const all = [...document.querySelectorAll(CONTROLS)].filter(
-      // Skip the map's cables: they are clicked along their paths, so their bounding boxes are not their targets.
+      // Skip the map's network links: they are clicked along their paths, so their bounding boxes are irrelevant.
       (one) => isShown(one.closest('label') ?? one) && !one.closest('.map-cable, [inert]'),
     );
     const dialog = document.querySelector('dialog:modal');

@@ -38,7 +38,7 @@ export async function visit(page: Page, language: Language = 'en', address = '/'
   await page.goto(address, { waitUntil: 'commit' });
   if (language !== 'en') {
     const name = LANGUAGE_CHOICES.find(({ id }) => id === language)?.name ?? '';
-    // Retry: the pre-rendered HTML has radio inputs, which become buttons only when the script loads.
+    // Retry until the script has loaded, which turns the pre-rendered radio inputs into buttons.
     await expect(async () => {
       await button({ page }, name).first().click();
       await expect(page.locator('html')).toHaveAttribute('lang', language, { timeout: 500 });
@@ -97,7 +97,7 @@ export const phone = ({ page, words }: Visit, person: Person): Locator =>
     exact: true,
   });
 
-/** Locates a client's balance, a button that opens the operation it came from. */
+/** Locates the button that shows a client's balance. Clicking it opens the operation behind that balance. */
 export const balance = (on: Visit, person: Person, amount: number): Locator =>
   phone(on, person).getByRole('button', {
     name: on.words.phone.behindBalance({ name: personName(on.words, person), balance: amount }),
@@ -118,7 +118,7 @@ export const checkButton = (on: Visit, person: Person): Locator =>
     exact: true,
   });
 
-/** Locates the guided intro's consistency verdict. In free play the dashboard replaces it. */
+/** Locates the consistency verdict shown during the guided intro. Afterwards the dashboard replaces it. */
 export const verdict = ({ page, words }: Visit): Locator =>
   page.getByRole('region', { name: words.verdict.label, exact: true });
 

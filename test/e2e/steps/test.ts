@@ -23,7 +23,7 @@ export const test = plain.extend<{ policyKept: void }>({
   policyKept: [
     async ({ browser }, use) => {
       const broken: string[] = [];
-      // No need to await: `watchPolicy` reaches the new context before any command from the test does.
+      // No need to await: the commands that `watchPolicy` sends reach the browser before the test's own.
       const watch = (context: BrowserContext): void => void watchPolicy(context, broken);
       browser.on('context', watch);
       await use();

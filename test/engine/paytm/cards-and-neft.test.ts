@@ -49,11 +49,11 @@ describe('a partitioned card terminal', () => {
 
   const isTaking = ({ change }: Call): boolean => change.kind === 'act' && change.name === 'take';
   test.each<[string, Kind]>([
-    ['it has no floor limit', { ...terminal, under: () => terminal.under!({ limit: 10_000 }) }],
+    ['offline limit too high', { ...terminal, under: () => terminal.under!({ limit: 10_000 }) }],
     ['it forgets offline sales', without(terminal, (call) => isTaking(call) && !call.patience)],
-    ['it does not reverse what it has refused', without(terminal, (call) => !isTaking(call))],
+    ['it never reverses refused sales', without(terminal, (call) => !isTaking(call))],
     [
-      'it sends an offline sale as a new one',
+      'it resends an offline sale under a new id',
       {
         ...terminal,
         calls: (content, key) =>
@@ -117,7 +117,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
 
   test.each<[string, Kinds]>([
     [
-      'a book that hands an order in only once',
+      'the sender does not retry submitting an order',
       {
         orders: {
           ...orders,
@@ -127,7 +127,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
       },
     ],
     [
-      'a centre that takes each handing in for a new order',
+      'the clearing centre treats a retried order as a new one',
       {
         clearing: {
           ...clearing,
@@ -140,7 +140,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
       },
     ],
     [
-      'a centre that pays at once',
+      'the clearing centre settles at once instead of in batches',
       { clearing: { ...clearing, under: () => clearing.under!({ every: 50_000 }) } },
     ],
   ])('the results differ from the correct ones when this bug is injected: %s', (_, kinds) => {
@@ -148,7 +148,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
   });
 });
 
-test('a call is still retried after two of its attempts are rejected at the same time', () => {
+test('a call to another service is still retried after two of its attempts are rejected at the same time', () => {
   const errands: OutboundCalls = new Map();
   const asked: number[] = [];
   const out = { call: (_: string, __: unknown, attempt: number) => asked.push(attempt) };
@@ -164,7 +164,7 @@ test('a call is still retried after two of its attempts are rejected at the same
   expect(asked).toEqual([0, 1, 2, 3]);
 });
 
-describe('validation of wallet, card and NEFT settings names the invalid field', () => {
+describe('validation of wallet, card and NEFT settings', () => {
   const faultOf = (scenario: Scenario, path: string, value: string | number | boolean) => {
     const run = { scenario, seed: 1, interventions: [], engineRevision: ENGINE_REVISION };
     const resolved = resolveScenario({ ...run, settings: [{ path, value }] });

@@ -25,15 +25,15 @@ import {
 const SETTLED = CALM + ms(15_000);
 
 const SERVICE_SETUPS = {
-  merging: wallet({ join: 'merge', limit: 300 }),
-  'the later write wins': wallet({}),
-  rights: wallet({ join: 'merge', limit: 'share' }),
-  cards: cards(300),
-  neft: neft(),
+  'CRDT wallet': wallet({ join: 'merge', limit: 300 }),
+  'last-write-wins wallet': wallet({}),
+  'escrow wallet': wallet({ join: 'merge', limit: 'share' }),
+  'card terminals': cards(300),
+  'batched bank transfers': neft(),
 };
 
 /**
- * The rupees of acknowledged payments minus the amount by which the balance fell (at most to zero). Computed
+ * Acknowledged payments minus the drop in the balance, in rupees; a negative balance counts as zero. Computed
  * independently of the engine's reconciliation. NaN if the replicas disagree on the balance.
  */
 function difference(run: Simulation): number {
@@ -55,7 +55,7 @@ const addsUp = (run: Simulation): boolean => {
 const kindsIn = new Set<string>();
 
 test.each(Object.entries(SERVICE_SETUPS))(
-  'with setup %s, reconciliation accounts for every rupee that was acknowledged as paid but never debited',
+  'for the payment method “%s”, reconciliation accounts for every rupee that was acknowledged as paid but never debited',
   { timeout: 3_600_000 },
   (_, services) => {
     const wrong = findFailingPlan(
@@ -79,7 +79,7 @@ test.each(Object.entries(SERVICE_SETUPS))(
 );
 
 // Ensures that the previous test, which shares these runs, did not pass vacuously.
-test('the random runs produce every kind of conflict', () => {
+test('the random-fault runs of the reconciliation test together produce every kind of payment conflict', () => {
   expect([...kindsIn].sort()).toEqual([
     'below-zero',
     'declined',
@@ -110,7 +110,7 @@ function kindsAt(run: Simulation, at: number): string[] {
   return reconcile(run).conflicts.map(({ kind }) => kind);
 }
 
-test('a payment held only by a crashed replica is listed as waiting, then as lost once overwritten', () => {
+test('reconciliation lists a payment held only by a crashed replica as waiting, then as lost once overwritten', () => {
   const run = started(threeCityScenario(wallet({})));
   const { act, pay } = script(run);
   act(100, { kind: 'cut', fibres: A_OFF });

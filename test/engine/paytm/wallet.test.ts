@@ -87,14 +87,14 @@ describe('a ledger in which each replica may spend only its own share of the bal
   };
   test.each<[string, (right: Kind) => Partial<Kind>]>([
     [
-      'a copy that takes its part of whatever balance it sees',
+      'a replica recomputes its share from whatever balance it sees',
       ({ change }) => ({
         change: (seen, asked, at) =>
           change(withRights(seen, rights.initial(seen.data!)), asked, at),
       }),
     ],
     [
-      'a copy that gives its rights away and keeps them, too',
+      'a replica still spends the part of its share that it gave away',
       ({ change }) => ({
         change: (seen, asked, at) => {
           const { is, data } = ledgerOf(seen).rights ?? {};
@@ -106,7 +106,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
         },
       }),
     ],
-    ['copies that note nothing when the rule changes', () => ({ move: (content) => content })],
+    ['no snapshot is taken at a mode switch', () => ({ move: (content) => content })],
   ])('the balance goes below zero when this bug is injected: %s', (_, wrong) => {
     expect(belowZero(buggyLedger(wrong), IS_PROOF ? 2000 : 300)).not.toBeNull();
   });
@@ -143,9 +143,9 @@ describe('a ledger with a spending limit for partitions', () => {
   );
 
   test.each<[string, (right: Kind) => Partial<Kind>]>([
-    ['no limit', () => ({ change: ledger.change })],
+    ['the limit is not enforced', () => ({ change: ledger.change })],
     [
-      'a copy that takes what it sent for confirmed',
+      'a replica assumes that its peers already hold all of its payments',
       ({ change }) => ({
         change: (seen, asked, at) => change(seen, asked, { ...at, others: [seen, seen] }),
       }),
@@ -166,7 +166,7 @@ describe('a ledger with a spending limit for partitions', () => {
     expect(answers(6000)).toEqual(['ok', 'ok', 'partition-limit', 'ok']);
   });
 
-  test('a restarted replica refuses payments until it has learned again which payments the other replicas hold', () => {
+  test('a restarted replica refuses payments until it learns which payments the other replicas hold', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-b', 100);
@@ -195,7 +195,7 @@ describe('a payment ledger whose replicas merge by taking the union of their ent
     expect(forgetting(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
   });
 
-  test('does not replicate a payment that is lost in a crash before the disk sync', () => {
+  test('never replicates a payment if the replica crashes before syncing it to disk', () => {
     const base = threeCityScenario(wallet({ join: 'merge', limit: 'share' }));
     const disk = { kind: 'constant', micros: ms(150) } as const;
     const run = started({ ...base, hosts: base.hosts.map((host) => ({ ...host, disk })) });

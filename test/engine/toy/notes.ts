@@ -20,7 +20,7 @@ function inNotes(amount: number): readonly number[] {
   });
 }
 
-/** Returns the banknotes left after paying exactly `amount`, largest first, or null if that is not possible. */
+/** Pays exactly `amount`, using the largest banknotes first. Returns the notes left, or null on failure. */
 function without(notes: readonly number[], amount: number): readonly number[] | null {
   const left = [...notes];
   let open = amount;

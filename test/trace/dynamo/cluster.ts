@@ -113,7 +113,7 @@ export class Cluster {
     this.flush(replica, true);
   }
 
-  /** Invokes `op` at `replica` from the client with the same number. Returns the operation's id. */
+  /** Invokes `op` at replica i on behalf of client i, and returns the operation's id. */
   invoke(replica: ReplicaId, op: Operation): OperationId {
     const ordinal = this.ordinals[replica] ?? 0;
     this.ordinals[replica] = ordinal + 1;
@@ -167,7 +167,10 @@ export class Cluster {
     return dropped;
   }
 
-  /** Advances time by `duration`, firing due timers. Messages arrive at once if `joined` allows, and are lost if not. */
+  /**
+   * Advances time by `duration`, firing due timers. Messages between replicas that `joined` connects arrive at once;
+   * all others are lost.
+   */
   run(duration: Micros, joined: Joined = everyone): void {
     const end = this.now + duration;
     this.deliverAll(joined);

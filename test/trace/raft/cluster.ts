@@ -49,7 +49,7 @@ export interface Seat {
   /** While true, the disk does not sync and effects that depend on a sync are blocked. */
   diskHeld: boolean;
   readonly blocked: (() => void)[];
-  /** The latest journal record for which the replica asked to be told when it is synced to disk. */
+  /** The latest journal record that awaits a disk sync. The replica gets a `synced` input for it after the sync. */
   announced: RaftRecord | null;
   readonly timers: Map<RaftTimer, readonly [Micros, Micros]>;
 }
@@ -126,7 +126,7 @@ export class Cluster {
     this.step(id, { kind: 'timeout', now: this.clock(id), timer });
   }
 
-  /** Invokes `op` at replica `id` and returns the operation's id. Pass `ordinal` to retry. */
+  /** Invokes `op` at replica `id` and returns the operation's id. To retry, pass the original's `ordinal`. */
   invoke(id: ReplicaId, op: Operation, client = 0, ordinal?: number): number {
     const next = ordinal ?? this.ordinals.get(client) ?? 0;
     this.ordinals.set(client, Math.max(next + 1, this.ordinals.get(client) ?? 0));

@@ -26,7 +26,10 @@ interface Transfer {
  * transfer is blamed.
  */
 const TRIES = 100_000;
-/** Maximum number of transfers searched to explain a wrong total. With more, some subset would match by chance. */
+/**
+ * If more than this many transfers could have caused a wrong total, none is blamed, because some subset of them would
+ * explain it by chance.
+ */
 const SUSPECTS = 500;
 
 export function judgeBank(
@@ -72,7 +75,7 @@ export function judgeBank(
 const sum = (accounts: Accounts): number =>
   Object.values(accounts).reduce((all, balance) => all + balance, 0);
 
-/** The fewest half-applied transfers that explain `accounts`; empty if no explanation is found. */
+/** Finds the fewest half-applied transfers that would produce the balances in `accounts`. Empty if the search fails. */
 function halfAppliedTransfers(
   lastCorrect: { readonly accounts: Accounts; readonly call: number },
   accounts: Accounts,

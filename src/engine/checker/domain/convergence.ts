@@ -1,8 +1,8 @@
 /**
- * Checks sets and counters that guarantee only convergence (as in Maelstrom). Reads may be stale but must show nothing
- * that was never added; final reads must show everything. Unless some are marked final, a read is final if no other
- * began after it (Jepsen's set-full). If another process's last read is stale, the result is unknown: its replica may
- * still catch up.
+ * Checks eventually consistent sets and counters (as in Maelstrom): no read may show something never added, and final
+ * reads must show every add. If the history marks no read as final, a read is final when no other read starts after it
+ * ends (Jepsen's set-full). If a process's last read is stale but not final, the verdict is unknown, since its replica
+ * may still catch up.
  */
 import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
@@ -20,8 +20,8 @@ export interface ConvergenceBreach {
   readonly read: number;
   readonly source: number | null;
   /**
-   * For a set, the element that is unexpected or missing. For a counter, the valid value nearest to the one read, or
-   * null if the value read lies between two valid ones.
+   * For a set, the unexpected or missing element. For a counter, the possible total closest to the value read; null for
+   * an `unexpected` value that lies between two possible totals.
    */
   readonly value: unknown;
 }

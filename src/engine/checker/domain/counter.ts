@@ -1,6 +1,6 @@
 /**
- * Checks counter reads. Each must include every add acknowledged before it, and may include adds that are concurrent or
- * have an unknown outcome.
+ * Checks that each read of a counter includes every add acknowledged before that read. Concurrent adds and adds with an
+ * unknown outcome are optional.
  */
 import { byKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
@@ -46,7 +46,7 @@ export function counterBreaches(
   return breaches;
 }
 
-/** The value closest to `wanted` among `certain` plus any subset of `perhaps`. */
+/** Returns the possible total closest to `wanted`. A total is `certain` plus any subset of the amounts in `perhaps`. */
 function nearest(wanted: number, certain: number, perhaps: readonly number[]): number {
   const sums = new Set([certain]);
   for (const amount of perhaps) {

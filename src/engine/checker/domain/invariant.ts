@@ -1,6 +1,6 @@
 /**
  * Result types for application invariants, which are checked from the history alone under any consistency model.
- * Results hold kinds and parameters, not text. Operations are identified by their index in the history.
+ * Results refer to operations by history index and contain no display text.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Verdict } from '../verdict.ts';
@@ -23,7 +23,7 @@ export interface InvariantJudgement<Kind extends string> {
   readonly checked: number;
   readonly breaches: number;
   readonly first: Breach<Kind> | null;
-  /** The breach with the largest gap between `found` and `expected`, or else the first. */
+  /** The breach with the largest gap between `found` and `expected`; the earliest one in a tie. */
   readonly worst: Breach<Kind> | null;
 }
 

@@ -66,7 +66,7 @@ export function judgeRecordedDomain(
   return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
-/** Checks a history for double bookings. It converts one key at a time, so as not to strain the garbage collector. */
+/** Checks a history for double bookings. Handles one key at a time, to reduce garbage collection. */
 function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],

@@ -28,7 +28,7 @@ export function judgeBookings(
     const from = op.f === 'cas' ? op.expected : seen?.id;
     if (outcome !== 'ok' || (op.f !== 'update' && op.f !== 'cas') || from === undefined) continue;
     checked++;
-    // The version's name includes the service and key, because every key's initial version has the same id.
+    // Qualify the version id with the service and key, because all initial versions share one id.
     const version = `${service}/${op.key} ${from}`;
     const other = taken.get(version);
     if (other === undefined) taken.set(version, at);
@@ -52,7 +52,7 @@ export function judgeSales(
   initial: (service: string, key: Key) => number,
 ): InvariantJudgement<'overselling'> {
   const stocks = new Map<string, Stock>();
-  // Skip keys that are overwritten by a write or CAS, which invalidates the running totals.
+  // Skip keys that a write or CAS overwrites, because their totals can no longer be tracked.
   const written = new Set(
     records
       .filter(({ op }) => op.f === 'write' || op.f === 'cas')

@@ -73,7 +73,7 @@ export function queue(init: unknown): Sequential<readonly unknown[]> {
   };
 }
 
-/** A placeholder kept in the queue's state for a dequeue with an unknown outcome, which may have removed any one item. */
+/** A marker in the queue's state: a dequeue had an unknown outcome, so any one item may be gone. */
 const TAKEN = '';
 
 /** An unordered queue: `dequeue` returns any item, `drain` returns all. */
@@ -85,8 +85,8 @@ export function bag(init: unknown): Sequential<readonly string[]> {
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
   /**
-   * Applies a dequeue that found the queue empty. Each remaining item must be matched by an earlier dequeue of unknown
-   * outcome (a `TAKEN` marker); otherwise returns undefined.
+   * Applies a dequeue that found the queue empty. That is possible only if earlier dequeues of unknown outcome
+   * (`TAKEN`) could have removed all remaining items; otherwise returns undefined.
    */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;
@@ -106,7 +106,7 @@ export function bag(init: unknown): Sequential<readonly string[]> {
   };
 }
 
-/** A set. The state is the sorted list of its members as JSON. */
+/** The sequential specification of a set. Its state is the sorted list of its members, each as JSON. */
 export function sequentialSet(init: unknown): Sequential<readonly string[]> {
   const texts = (members: unknown): string[] =>
     (members as readonly unknown[]).map((member) => JSON.stringify(member)).sort();

@@ -21,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Memoizes the search configuration `same`. `spent` counts, per group, the unknown-outcome operations used to reach
-   * it. Returns false if an earlier visit spent no more in any group.
+   * Records a visit to the search configuration `same`. Returns false if an earlier visit cost no more in every entry
+   * of `spent`, which counts the unknown-outcome operations used from each group.
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

@@ -23,7 +23,7 @@ interface Write {
   readonly end: number;
 }
 
-/** Look for a cycle only among at most this many operations; a longer cycle would be unreadable. */
+/** Skip the cycle search above this many operations, because a longer cycle would be unreadable. */
 const MOST = 40;
 
 /**
@@ -82,10 +82,7 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
   return order.cycle(blame) ?? [];
 }
 
-/**
- * Adds the ordering edge implied by this rule: the write `other` cannot come between a read and the write (`of`) whose
- * value the read returned.
- */
+/** Orders the write `other` so that it cannot fall between a read and the write that the read saw (`of`). */
 function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
   if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
   else if (order.path(of, other)) {
@@ -129,8 +126,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Find the writes that this read could have seen. Exclude any that was overwritten by a write of the same value
-      // before the read began.
+      // Find the writes that this read could have seen. If the same value was written again before the read began, the
+      // earlier write does not count.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

@@ -80,7 +80,7 @@ function candidateResults(
       init,
       ...put.map(({ asked }) => asked),
       ...got.map(({ answered }) => answered),
-      // The `get` may have missed one append, so also try its result with each appended value added at the end.
+      // The `get` may have missed one append, so also try its actual result plus each appended value.
       ...append.map(({ asked }) => `${operation.answered as string}${asked as string}`),
     ]);
   }

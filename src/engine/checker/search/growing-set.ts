@@ -43,8 +43,8 @@ function hasOrder(
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // `begun` is the earliest point at which this read can be linearized. It must follow all reads of smaller sets, but
-    // reads of the same set may come in any order.
+    // A read must be linearized after all reads of smaller sets, but reads of the same set may come in any order.
+    // `begun` is the earliest point that this leaves for the current read.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

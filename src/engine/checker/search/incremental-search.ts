@@ -11,7 +11,7 @@ export interface IncrementalSearch {
   run(steps: number): boolean | null;
 }
 
-/** Sorting this many operations is charged to the budget as one search step. */
+/** A check that needs no search is charged one step of the search budget per this many operations. */
 const OPERATIONS_A_STEP = 100;
 
 /** Wraps a fast check that needs no search as an `IncrementalSearch` that finishes in one call. */

@@ -1,4 +1,4 @@
-/** The offline linearizability check. It runs in slices, so that callers can report progress or stop. */
+/** The offline linearizability check. It runs incrementally, so that callers can report progress or stop. */
 import type { RecordedHistory } from '../../history/recorded.ts';
 import type { Judgement, Witness } from '../judgement.ts';
 import type { Verdict } from '../verdict.ts';
@@ -98,7 +98,7 @@ export class LinearizabilityJudge {
         this.verdict = 'violated';
         culprit = object;
         bad = yield* this.findFirstBad(object, pending.quest, until);
-        // A violation was found at event `bad`, so search the other objects only for earlier ones.
+        // Event `bad` reveals this violation. Search the remaining objects only for an earlier one.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
         for (const other of left) other.quest = null;
@@ -151,8 +151,8 @@ export class LinearizabilityJudge {
   }
 
   /**
-   * Runs `search` for up to `turn` steps. Yields whenever the step budget that the caller gave to `run` is used up, so
-   * that the next `run` call can resume it.
+   * Runs `search` for up to `turn` steps. Yields whenever this checker's step budget runs out, and resumes at the next
+   * call of its `run` method.
    */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;

@@ -24,7 +24,7 @@ import { hasUniqueValues, uniqueValues } from './unique.ts';
 
 export type JudgedObject = readonly RecordedOperation[];
 
-/** For these models, a history's `init` is the state of one whole object. For others, it maps each key to a value. */
+/** Models whose initial state (`init`) is used as a whole. For the others, `init` has one value per key. */
 const WHOLE: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
 
 /** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */

@@ -5,12 +5,12 @@ import type { RecordedTransaction } from '../steps.ts';
 /** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The range of event indices in which the transaction took effect. `end` is capped at the completion of any
-   * transaction that read its writes.
+   * The range of event indices in which the transaction took effect. It ends no later than any transaction that read
+   * this one's writes.
    */
   call: number;
   end: number;
-  /** A transaction that must precede this one whatever was read, such as the same process's previous transaction. */
+  /** The previous transaction of the same process, which must be ordered before this one. */
   after: SerialUnit | null;
   /** The keys read, each with the transaction that wrote the value; `from` is null for the initial value. */
   readonly reads: { readonly key: string; readonly from: SerialUnit | null }[];
@@ -74,8 +74,8 @@ export function unitsOf(
 }
 
 /**
- * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019): each transaction splits into a read
- * point and a later write point, and locks the keys it writes in between.
+ * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019). Each transaction is split into a read
+ * step and a later write step. Between the two, it locks the keys that it will write.
  */
 export function readsApartFromWrites(units: readonly SerialUnit[]): readonly SerialUnit[] {
   const [data, lock] = [(key: string) => `data ${key}`, (key: string) => `lock ${key}`];

@@ -74,7 +74,7 @@ export function registerOf(
   operations: readonly RecordedOperation[],
 ): Register {
   const values = new Numbering();
-  // Numbers skip `JSON.stringify`, which would slow down this common case and turn infinities into null.
+  // Do not stringify numbers: `JSON.stringify` would slow down this common case and turn infinities into null.
   const numberOf = (value: unknown): number =>
     values.of(typeof value === 'number' ? value : JSON.stringify(value));
   const initial = numberOf(model === 'mutex' ? FREE : init);

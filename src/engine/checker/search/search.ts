@@ -12,7 +12,7 @@ import { IMPOSSIBLE } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
-/** Sentinel of the circular list of entries. */
+/** The sentinel node of the circular linked list of invocations and completions. */
 const HEAD = 0;
 /** How many history events to scan ahead for the next read-only operation. */
 const AHEAD = 100;
@@ -45,7 +45,10 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly optional: readonly OptionalGroup[];
   /** For each group of identical unknown-outcome operations, how many have been linearized. */
   private readonly spent: number[];
-  /** Circular doubly linked list of events. `taskAt` is i for task i's call and ~i for its completion. */
+  /**
+   * `next` and `previous` link the events in a circular list. `taskAt` maps an event to i if it is task i's call, or to
+   * ~i if it is task i's completion.
+   */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
   private readonly taskAt: Int32Array;
@@ -66,7 +69,7 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly here: number[] = [];
   /**
    * The state before the last linearized operation, if that operation's outcome is unknown; otherwise `IMPOSSIBLE`.
-   * Used to prune operations that make no difference.
+   * Used to prune orders in which that operation makes no difference.
    */
   private without = IMPOSSIBLE;
   private arrived = true;
@@ -146,7 +149,10 @@ export class LinearizationSearch implements IncrementalSearch {
     this.limit = Math.max(this.limit, this.reached);
   }
 
-  /** Candidates to linearize next, best last: the earliest to complete is best, unknown outcomes are worst. */
+  /**
+   * The operations that could be linearized next, best candidate last. Earlier completion ranks higher, and unknown
+   * outcomes rank lowest.
+   */
   private branches(): number[] {
     const { here, required, machine, state } = this;
     const branches: number[] = [];
@@ -169,8 +175,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * Returns the operations with an unknown outcome that are worth trying as the next step. Each must have been invoked
-   * before the event `before`, change the state, and differ from the operations in `branches`.
+   * Returns the operations of unknown outcome that the search should try next. A candidate must be invoked before event
+   * index `before`, change the state, and not duplicate an operation in `branches`.
    */
   private optionalBranches(branches: readonly number[], before: number): number[] {
     const { machine, state, required } = this;
@@ -206,8 +212,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * True if the search is at a dead end: operation `task` cannot apply in the current state, and no operation that is
-   * still to be ordered can produce the state that it needs before it completes.
+   * True if the search is at a dead end: `task` needs a different state, and no remaining operation can produce that
+   * state before `task` completes.
    */
   private isUnsatisfiable(task: number): boolean {
     const { machine, state } = this;

@@ -128,8 +128,8 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // `lastRead` is when the last read of this transaction's write began. Any other writer of the register that
-      // finished before then must come first, or it would overwrite the value too early.
+      // Transactions that write this register and ended before `lastRead` must be placed first. Otherwise they would
+      // overwrite this transaction's value before it is last read.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }
@@ -146,12 +146,12 @@ export class SerialOrder implements IncrementalSearch {
   }
 
   /**
-   * Handles a deadlock in the search: records the ordering choices that caused it, and backtracks to the latest of
-   * them. Returns false if no choice caused it, so that backtracking cannot help.
+   * Handles a dead end: learns a constraint from the ordering choices that caused it, and backtracks to the latest of
+   * those choices. Returns false if no choice caused it.
    */
   private learn(waits: ReadonlyMap<number, Wait>): boolean {
-    // Start at the last waiting transaction and collect those that it waits for, directly or not. This leaves out
-    // transactions that wait for the deadlock but are not part of it.
+    // Collect the last waiting transaction and all that it transitively waits for. This leaves out transactions that
+    // are blocked by the deadlock but are not part of it.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
     for (const at of stuck) {

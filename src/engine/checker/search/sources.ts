@@ -1,6 +1,6 @@
 /**
- * Finds the writes that each result may depend on. When shrinking a failing history removes a write, it must remove the
- * possible readers too, or they would become false violations.
+ * Finds the writes that each result may depend on. To shrink a failing history safely, a write must be removed together
+ * with its possible readers, which would otherwise look like violations.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { firstUnder } from '../../history/recorded.ts';
@@ -22,12 +22,12 @@ export interface KeyAccess extends RegisterEffect {
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 
-/** The possible sources of each operation's result. Returns null if there are too many operations. */
+/** For each operation, the writes that its result may depend on. Null if there are too many operations. */
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete is a failure, treat its outcome as unknown. Until it failed, a read could have
-  // seen its effect, so it must remain a possible source of that read's value.
+  // If the last operation to complete failed, treat its outcome as unknown. Reads that finished before that failure
+  // could still have seen its value.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -147,7 +147,7 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // The read is stale: every write of its value has been overwritten. It still depends on one, so use the latest.
+      // The read is stale: its value was overwritten. Take the latest write of that value as the read's source.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

@@ -25,8 +25,8 @@ interface Element {
 interface Queue {
   readonly elements: readonly Element[];
   /**
-   * `empty` holds the dequeues that found the queue empty. `open` holds the dequeues whose outcome is unknown, as the
-   * indices of their invocations in ascending order.
+   * `empty` lists the dequeues that found the queue empty. `open` lists the invocation indices, ascending, of the
+   * dequeues whose outcome is unknown.
    */
   readonly empty: readonly Span[];
   readonly open: readonly number[];
@@ -88,8 +88,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
   /**
-   * True if dequeues with unknown outcomes can account for every item that must have left the queue unseen, given that
-   * the queue was empty at `emptyAt`.
+   * Some elements must have left the queue although no dequeue returned them. True if dequeues of unknown outcome can
+   * account for them all, given that the queue was empty at `emptyAt`.
    */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
@@ -100,8 +100,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // A dequeue that returned "empty" is valid only if the queue could have been empty at some moment during it. Search
-    // from its start, and from each unknown-outcome dequeue that began during it.
+    // A dequeue may return "empty" only if the queue could be empty while it ran. Search for such a moment from the
+    // dequeue's start, and from the start of each unknown-outcome dequeue that began during it.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -110,8 +110,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
 }
 
 /**
- * For each element, the time by which FIFO requires it to be dequeued: when any later element's dequeue first
- * completes.
+ * Each element's FIFO deadline for leaving the queue: the earliest time at which a dequeue returns an element that was
+ * enqueued later.
  */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);

@@ -1,5 +1,5 @@
 /**
- * Checks linearizability of a register with unique written values in sorting time (Gibbons & Korach 1997).
+ * Checks linearizability of a register with unique written values in O(n log n) time (Gibbons & Korach 1997).
  * Independent of the online checker, which tests compare against it.
  *
  * For each value, f is the earliest completion and s the latest invocation among its writer and readers: it became
@@ -22,8 +22,8 @@ interface Value extends Span {
 }
 
 /**
- * True if the fast check applies to this register: no value is written twice, and no failed compare-and-set rules out a
- * value (`missed`).
+ * True if the register can be checked without a search: no value is written twice, and there is no failed
+ * compare-and-set to account for (`missed`).
  */
 export function hasUniqueValues({ initial, claims }: Register): boolean {
   const made = new Set([initial]);
@@ -46,15 +46,15 @@ function hasOrder(register: Register): boolean {
     if (first.maker && first.maker.saw !== NOTHING) continue;
     const chain = { f: Infinity, s: -Infinity };
     for (let value: Value | null = first; value; value = value.next) {
-      // Stale read: an operation saw an older value, although it began after this value had been written.
+      // Stale read: an operation that began after `value` was written saw an older value.
       if (value.f < chain.s) return false;
       widen(chain, value.s, value.f);
       chained++;
     }
     chains.push(chain);
   }
-  // A value that is in no chain descends from itself instead of from a plain write or the initial value. That is a
-  // violation.
+  // Every value must derive, through updates, from a plain write or the initial value. A value that does not is part of
+  // a cycle of updates, which is a violation.
   return chained === values.size && areOrderable(chains);
 }
 
@@ -83,7 +83,7 @@ function currentValues({ initial, claims }: Register): Map<number, Value> | null
     const seen = values.get(saw)!;
     widen(seen, call, end);
     if (made === NOTHING) continue;
-    // Two successful updates cannot both replace the same value, so the history is then not linearizable.
+    // If two successful updates replaced the same value, the history is not linearizable.
     if (seen.next) return null;
     seen.next = values.get(made)!;
   }
@@ -97,8 +97,8 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if the chains of updates can be put in an order without overlapping. A chain must occupy the register from its
- * earliest completion `f` to its latest invocation `s`. If `s` precedes `f`, it needs only one instant between them.
+ * True if the chains of updates can run without overlapping. Each chain occupies the register from its first completion
+ * `f` to its last invocation `s`, or for one instant in between if `s` comes first.
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);

@@ -7,8 +7,8 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * Models in which each operation depends on the previous one. If shrinking a counterexample removes an operation, its
- * successor counts as a blind write.
+ * Models in which each operation depends on the previous value. When a counterexample is shrunk, an operation whose
+ * predecessor was removed counts as a blind write.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
@@ -66,8 +66,8 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // True for an operation that builds on the previous value. If shrinking removes that value's writer, the operation
-    // becomes a plain write of its result. A failed compare-and-set is excluded because it writes nothing.
+    // True for a read-modify-write, which can stay as a blind write if the write that it read is removed from the
+    // history. A failed compare-and-set writes nothing, so it does not count.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }
@@ -77,7 +77,7 @@ function asBlindWrite(model: RecordedModel, operation: RecordedOperation): Recor
   return effect && 'made' in effect ? { ...operation, f: 'write', asked: effect.made } : operation;
 }
 
-/** Yields ever smaller subsets to be tested for linearizability, and returns a minimal failing one. */
+/** Shrinks a non-linearizable history to a minimal one. Yields each candidate for the caller to check. */
 export function* smallest(whole: HistorySubset): Generator<Operations, HistorySubset, boolean> {
   let part = whole;
   let piece = Math.ceil(part.members.length / 2);

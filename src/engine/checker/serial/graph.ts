@@ -17,9 +17,9 @@ export const KIND = {
   process: 8,
   /** `from` completed before `to` began. */
   realTime: 16,
-  /** An anti-dependency (`rw`) edge whose version order is known only from real time. */
+  /** An anti-dependency (`rw`) between two versions that are ordered only by real time. */
   rwInTime: 64,
-  /** An anti-dependency (`rw`) edge whose version order is known only from the order of one process's transactions. */
+  /** An anti-dependency (`rw`) inferred only from the order in which one process ran its transactions. */
   rwInSession: 128,
   /**
    * Some dependencies pass through an auxiliary node, which is not a transaction. This marks the edge that leaves such
@@ -56,7 +56,7 @@ class IntList {
 }
 
 export class DependencyGraph {
-  /** The number of transactions. They are the graph's first nodes; any later nodes are only helpers. */
+  /** The number of transactions. They are the graph's first nodes; later nodes only relay edges between them. */
   readonly transactions: number;
   private nodes: number;
   private readonly from = new IntList();
@@ -95,7 +95,10 @@ export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly places: ReadonlyMap<number, number>;
   private readonly targets: readonly number[];
-  /** The segment tree's nodes, by start index and length. Each has a path to every target in its range. */
+  /**
+   * Maps a range of targets (start, length) to its segment tree node in the graph. That node has a path to each of
+   * them.
+   */
   private readonly nodes = new Map<string, number>();
 
   constructor(graph: DependencyGraph, targets: readonly number[]) {
@@ -208,7 +211,8 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start from the latest transaction, so that the topological order follows time and cycle searches can skip more.
+    // Start from the latest transaction, so that the topological order follows time. That helps later cycle searches to
+    // prune.
     for (let at = 0, found = 0; at < this.nodes; at++) {
       const root = 2 * (at < this.transactions ? this.transactions - 1 - at : at);
       if (index[root] !== 0) continue;

@@ -33,7 +33,7 @@ export interface Isolated {
 export interface Records {
   readonly found: readonly FoundAnomaly[];
   readonly happened: Uint8Array;
-  /** Versions written more than once, whose reads have an ambiguous writer. */
+  /** Versions that were written more than once, so a read of one cannot be traced to a single writer. */
   readonly twice?: ReadonlySet<string>;
   depend(graph: DependencyGraph, isTimed: boolean): void;
 }
@@ -156,10 +156,10 @@ function lostUpdates(
   return [...lost.values()];
 }
 
-/** Key for the real-time order, chosen so that it cannot clash with a process name. */
+/** A pseudo-process that stands for all processes, used for the real-time order. No real process can have this name. */
 const ALL = '\u0000all';
 
-/** Adds process-order and real-time edges: a completed transaction precedes all that begin later. */
+/** Adds edges for process order and real-time order, in which a transaction precedes those that begin after it ends. */
 function addOrders(
   graph: DependencyGraph,
   transactions: readonly RecordedTransaction[],

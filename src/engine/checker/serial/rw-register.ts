@@ -20,7 +20,7 @@ interface Version {
   isTwice: boolean;
   /** Transactions whose first access to the register read this version. */
   readonly readers: number[];
-  /** The readers that also wrote the register. */
+  /** The transactions in `readers` that also wrote the register. */
   readonly updaters: number[];
 }
 
@@ -173,8 +173,8 @@ export class RwRegisters {
   }
 
   /**
-   * Finds the transactions that must have overwritten this version. When a process writes or reads a version, its next
-   * write to that register must come after that version.
+   * Finds the transactions that must have overwritten this version: for each process that wrote or read it, that
+   * process's next write to the register.
    */
   private overwritersOf(
     { by, readers }: Version,

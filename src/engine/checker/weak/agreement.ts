@@ -20,7 +20,7 @@ export interface ReplicaConvergence {
 
 export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /** The number of acknowledged writes checked. If replica state is unavailable, the number of final reads compared. */
+  /** How many acknowledged writes were checked, or how many final reads if the check had only reads to go on. */
   readonly checked: number;
   /** Indices of the operations that prove a violation: the lost writes, or two final reads that disagree. */
   readonly operations: readonly number[];
@@ -46,8 +46,8 @@ export function convergenceOfReplicas(
 }
 
 /**
- * Checks convergence from reads alone. For each key, it takes each session's last read that began after all writes to
- * the key had ended, and reports the first two such reads that disagree.
+ * Checks convergence from reads alone: once all writes to a key have ended, every session's last read of it must agree.
+ * Reports the first two reads that differ.
  */
 export function convergenceOfReads(records: readonly OperationRecord[]): ConvergenceResult {
   const written = new Map<string, number>();

@@ -4,13 +4,13 @@ export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** On a write-write edge, the read that proves the order: it came after `from`, yet returned the value of `to`. */
+  /** For a write-write edge, the read that proves it: one that comes after `from` but returned `to`'s value. */
   readonly reader?: number;
   /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
   /**
-   * The path that this edge was inferred from, if any. A proof can find that path again between `from` and `to`, using
-   * only the graph's first `edges` edges.
+   * The path from which this edge was inferred, if any, so that a proof can rebuild it. The path uses only the graph's
+   * first `rests.edges` edges.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
@@ -76,8 +76,8 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
-  // The topological sort above removed the nodes that no cycle leads to. Sort the reversed graph to also remove the
-  // nodes that lead to no cycle, so that every remaining node has a successor.
+  // The sort above removed the nodes that are unreachable from any cycle. Now sort the reversed graph to remove those
+  // that cannot reach a cycle, so that every remaining node has a successor.
   const left = edges.filter(isLeft);
   clearSorted(left.map((edge) => ({ ...edge, from: edge.to, to: edge.from })));
   const core = left.filter(isLeft);
@@ -89,7 +89,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // None of the nodes tried is on a cycle. Each leads to one, so follow the edges until a node repeats.
+  // None of the nodes tried was on a cycle. Every node in `core` leads to one, so follow edges to find it.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

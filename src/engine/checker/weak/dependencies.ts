@@ -103,8 +103,8 @@ export class SessionDependencies implements SessionChains {
   }
 
   /**
-   * `writers` are the transactions of one session that wrote a key. Returns the last of them that is among the
-   * session's first `count` transactions, or `NOBODY` if there is none.
+   * Among a session's first `count` transactions, returns the last one that is in `writers` (the session's writers of
+   * one key), or `NOBODY`.
    */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;
@@ -118,8 +118,8 @@ export class SessionDependencies implements SessionChains {
   }
 
   /**
-   * Returns the transactions whose writes transaction `by` read. If `by` has an unknown outcome, the list also includes
-   * a transaction that read one of its writes, which proves that `by` committed.
+   * Returns the transactions that transaction `by` read from. If the outcome of `by` is unknown, also includes a reader
+   * of its writes, as proof that it committed.
    */
   around(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ from }) => from);

@@ -27,8 +27,8 @@ export class Interleaving {
   private readonly at: Int32Array;
   private readonly placed: number[] = [];
   /**
-   * For each write, how many of its readers are still to be ordered. Keyed by writer (-1 for the initial value) and
-   * key.
+   * For each write, how many of its readers are still to be ordered. A write is named "<writer> <key>", where writer -1
+   * stands for the initial value.
    */
   private readonly readers = new Map<string, number>();
   /** For each key, its writers among the transactions ordered so far. The last one wrote the key's current value. */
@@ -45,7 +45,7 @@ export class Interleaving {
     for (const { from, key } of dependencies.reads.flat()) this.count(from, key, 1);
   }
 
-  /** Returns whether an order exists, or null if `budget` placements were not enough to decide. */
+  /** Returns whether a sequentially consistent order exists, or null if `budget` steps were not enough to decide. */
   search(budget: number): boolean | null {
     const { chains } = this.dependencies;
     const total = chains.reduce((sum, { length }) => sum + length, 0);
@@ -60,7 +60,7 @@ export class Interleaving {
     }
   }
 
-  /** Backtracks to the latest untried choice and places it. Returns false if none is left. */
+  /** Backtracks to the latest untried write and appends it to the order. Returns false if none is left. */
   private tryNextChoice(turns: ChoicePoint[]): boolean {
     for (let turn = turns.at(-1); turn; turn = turns.at(-1)) {
       while (this.placed.length > turn.placed) this.backtrack();

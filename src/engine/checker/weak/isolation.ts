@@ -23,8 +23,8 @@ export type WeakIsolationLevel =
   | 'weak-causal';
 
 /**
- * Adds an ordering constraint: transaction `seen`, a visible writer of the key, must precede the write that `read`
- * returned.
+ * Records that transaction `seen` must precede the write that `read` returned. `seen` wrote the same key and is visible
+ * to the reader.
  */
 type Force = (seen: number, read: ExternalRead) => void;
 
@@ -58,8 +58,8 @@ export function contradictionAt(
 }
 
 /**
- * Builds the edge `seen` -> `writer`. `reader` comes after `seen` but read from `writer`, so `writer` must have
- * overwritten `seen`.
+ * Builds an edge saying that transaction `writer` overwrote transaction `seen`. The evidence is `reader`, which comes
+ * after `seen` yet read the value that `writer` wrote.
  */
 export function overwritten(
   seen: number,

@@ -25,7 +25,7 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/** Step budget for the quick first search for a valid order. One more step is allowed per transaction. */
+/** The quick first search for a valid order may take this many steps, plus one per transaction. */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
@@ -103,8 +103,8 @@ export class WeakModels {
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // Staleness needs the dependency path `returned` → `expected` → `read`. Without it, look for another flaw, such as
-    // a read of a value that was never written.
+    // To prove the read stale, dependencies must order the operations `returned` → `expected` → `read`. If they do not,
+    // look for another flaw, such as a read of a value that was never written.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
@@ -146,7 +146,7 @@ export class WeakModels {
   }
 }
 
-/** Adds real-time order to the dependencies of a few operations, and returns a cycle in the result, or null. */
+/** Looks for a cycle in the dependencies once real-time order is added. Meant for a few operations only. */
 function contradictionInTime(dependencies: SessionDependencies): EdgeCycle | null {
   const edges = [...dependencies.edges, ...dependencies.inTime()];
   const order = new PartialOrder(dependencies.size, dependencies, edges);

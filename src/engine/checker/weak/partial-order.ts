@@ -9,7 +9,7 @@ export class PartialOrder {
   private readonly chain: Int32Array;
   private readonly place: Int32Array;
 
-  /** `edges` must include an edge between each two consecutive nodes of every session's chain. */
+  /** `edges` must link each node in a session's chain to the next node in that chain. */
   constructor(size: number, { chains, chain, place }: SessionChains, edges: readonly OrderEdge[]) {
     const graph = new Graph(size, edges);
     const order = graph.sorted();
@@ -26,7 +26,7 @@ export class PartialOrder {
     return this.clocks[by * this.width + chain]!;
   }
 
-  /** The vector clock of `by`. This is a view of internal storage; do not modify it. */
+  /** The vector clock of transaction `by`. It is a view of internal storage; do not modify it. */
   clockOf(by: number): Int32Array {
     return this.clocks.subarray(by * this.width, (by + 1) * this.width);
   }
@@ -47,7 +47,10 @@ export class PartialOrder {
   }
 }
 
-/** Totally ordered chains of nodes, with each node's chain (-1 for none) and index within it. */
+/**
+ * Chains of totally ordered nodes. `chain[node]` is a node's chain (-1 for none), and `place[node]` is its index in
+ * that chain.
+ */
 export interface SessionChains {
   readonly chains: readonly (readonly number[])[];
   readonly chain: Int32Array;

@@ -8,7 +8,7 @@ import { SessionDependencies, NOBODY } from './dependencies.ts';
 import type { InvalidRead } from './dependencies.ts';
 import type { Held, WeakModelTransaction } from './transactions.ts';
 
-/** Checks a subset of a history and returns a cycle, or null if the model holds. */
+/** Checks part of a history against a consistency model. Returns a dependency cycle, or null if the model holds. */
 export type SubsetCheck = (dependencies: SessionDependencies) => EdgeCycle | null;
 
 /** Proof that a history violates a consistency model. Numbers are transaction indices. */
@@ -21,11 +21,11 @@ export interface ModelProof {
   readonly operations: readonly number[];
   readonly blame: number;
   readonly cycle: readonly OrderEdge[];
-  /** The evidence for the `overwrite` edges in `cycle`: the other edges from which they were inferred. */
+  /** The edges from which the `overwrite` edges in `cycle` were inferred. */
   readonly support: readonly OrderEdge[];
 }
 
-/** Budget for shrinking a proof: the total number of transactions rechecked. */
+/** Stop shrinking a proof once this many transactions have been rechecked, summed over all attempts. */
 const SHRINK_BUDGET = 1_000_000;
 
 export function proofOfFlaw({ kind, by, writer }: InvalidRead): ModelProof {
@@ -54,8 +54,8 @@ export function proofOf(
     }
   }
   const left = subHistory(transactions, members);
-  // If shrinking removed nothing, no cycle is known yet, so search for one. If the search exceeds its budget, report
-  // the violation without a cycle.
+  // Search for the dependency cycle, unless one was already found above. If the search exceeds its budget, report the
+  // violation without a cycle.
   found ??= judge(new SessionDependencies(left)) ?? { edges: [], cycle: [] };
   const { cycle, support } = unfolded(left, found);
   const readers = cycle.flatMap(({ why, from, to, reader }) => {
@@ -72,7 +72,10 @@ export function proofOf(
   return reindexProof(proof, members);
 }
 
-/** Keeps only the transactions whose indices are in `members`, and drops reads of values that the others wrote. */
+/**
+ * Keeps only the transactions whose indices are in `members`. Reads of values that the removed transactions wrote are
+ * dropped too.
+ */
 export function subHistory(
   transactions: readonly WeakModelTransaction[],
   members: readonly number[],

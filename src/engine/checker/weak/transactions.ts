@@ -25,7 +25,10 @@ export interface WeakModelTransaction {
   readonly end?: number;
 }
 
-/** The file format of a transactional history: sessions of transactions of [r | w, key, value]. */
+/**
+ * A transactional history as stored in a file: a list of sessions, each a list of transactions. A transaction is a list
+ * of reads and writes.
+ */
 export type RecordedSessions = readonly (readonly (readonly (readonly [
   f: 'r' | 'w',
   key: number | string,

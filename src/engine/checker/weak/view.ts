@@ -33,7 +33,7 @@ export class SessionView {
     this.propagate(first);
   }
 
-  /** Marks the session as impossible to order, because `edge` puts a transaction before the initial state. */
+  /** Records that the session has no valid order: `edge` would put a transaction before the initial state. */
   refuse(edge: OrderEdge): void {
     this.edges.push(edge);
     this.broken = true;
@@ -53,7 +53,7 @@ export class SessionView {
     );
   }
 
-  /** Merges a new ordering edge's vector clock into every added edge that it leads to. Sets `broken` on a cycle. */
+  /** Propagates the vector clock of `newEdge` to the added edges reachable from it. Sets `broken` on a cycle. */
   private propagate(newEdge: Added): void {
     const waiting = [newEdge];
     for (const next of waiting) {

@@ -19,12 +19,12 @@ import { causality, overwritten } from './isolation.ts';
 import { PartialOrder } from './partial-order.ts';
 import { SessionView } from './view.ts';
 
-/** The result of deriving every ordering edge that the reads imply: all those edges, or a cycle if they conflict. */
+/** Either all the ordering edges that the reads imply, or a cycle that shows those edges conflict. */
 export type Saturated =
   | { readonly contradiction: EdgeCycle }
   | { readonly edges: readonly OrderEdge[] };
 
-/** Returns a cycle showing that some session has no valid order, or null if every session has one. */
+/** Checks that each session's reads fit some order of the writes. Returns a cycle that disproves this, or null. */
 export function contradictionOfViews(
   memory: 'causal' | 'pram',
   dependencies: SessionDependencies,
@@ -59,7 +59,10 @@ interface Shared {
   readonly edges: readonly OrderEdge[];
 }
 
-/** The order that all sessions share under PRAM: each session's own order, and each update after the write it read. */
+/**
+ * The order that all sessions agree on under PRAM: each session's operations stay in order, and an update follows the
+ * write that it read.
+ */
 function pipelined(dependencies: SessionDependencies): Shared {
   const { size, keys, reads } = dependencies;
   const edges = dependencies.edges.filter(
@@ -138,7 +141,10 @@ export function saturateEdges(
   }
 }
 
-/** Picks a minimal element of `some` and removes its successors. Edges to the successors are implied by transitivity. */
+/**
+ * Picks a minimal element of `some` and drops everything ordered after it. Edges to the dropped elements would be
+ * redundant, by transitivity.
+ */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,

@@ -17,7 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** The number of duplicate debits or credits caused by retries. Undoing the posting does not reverse them. */
+  /** How many extra times retries applied this debit or credit. Undoing the posting does not reverse these repeats. */
   readonly repeats?: number;
 }
 
@@ -89,7 +89,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/** An account without idempotency keys: a retried debit or credit is applied again, unless that would overdraw it. */
+/** An account without idempotency keys: a retry is applied again, unless it would cause an overdraft. */
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
@@ -99,7 +99,10 @@ const repeating: Kind['change'] = (seen, request, at) => {
   return contentOf({ balance: account.balance + first.amount, postings });
 };
 
-/** An injected bug: the account forgets operation ids, so a retry changes the balance again but is listed only once. */
+/**
+ * Injected bug: the account does not deduplicate retries. A retry changes the balance again, yet `postings` keeps only
+ * one entry for the operation.
+ */
 const forgets: Partial<Kind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
@@ -131,7 +134,7 @@ export const account: Kind = {
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/** How many rupees the account spent that it had only because of credits that a saga later cancelled. */
+/** How many rupees the account spent from incoming payments that a saga later cancelled, beyond its own funds. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

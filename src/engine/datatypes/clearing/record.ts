@@ -12,7 +12,7 @@ export interface Cleared {
   /** Change to the balance in rupees; always negative. */
   readonly amount: number;
   readonly fate: 'queued' | 'done' | 'refused';
-  /** Time at which the order's batch settled, by the clearing centre's clock. */
+  /** When the batch containing this transfer was settled, by the clearing centre's clock. */
   readonly batch?: Micros;
 }
 
@@ -21,7 +21,7 @@ interface Clearing {
   readonly postings: readonly Cleared[];
 }
 
-/** NEFT settles every half hour (RBI, December 2019). */
+/** NEFT, India's batched bank transfer system, settles every half hour (RBI, December 2019). */
 export const CLEARING_INTERVAL: Micros = 1_800_000_000;
 
 export const clearingOf = ({ data, is }: Content): Clearing =>

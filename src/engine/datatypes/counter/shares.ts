@@ -27,7 +27,7 @@ interface SwitchSnapshots extends PnCounter {
 }
 
 interface Shared extends CounterState {
-  /** The counter snapshots taken at the last switch to a mode in which replicas sell independently, if any. */
+  /** Snapshots of the counter from the last switch to a mode in which each replica sells its stock independently. */
   readonly versions?: SwitchSnapshots;
   /** The counter snapshots that replicas exchanged at the last switch to a log-based mode such as Raft, if any. */
   readonly log?: SwitchSnapshots;
@@ -50,15 +50,15 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
 }
 
 /**
- * The stock that is safe to sell after a switch to Raft. A replica that has not reported yet may have sold its whole
- * share, so that share is excluded.
+ * The stock that is safe to sell after a switch to Raft. Excludes the share of any replica whose earlier sales are not
+ * yet known, as it may have sold all of it.
  */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Sell nothing until every replica has reported its count from the earlier mode switch, because the shares are
-  // unknown until then.
+  // Sell nothing if the replicas' shares are unknown. They are computed from snapshots that every replica sends on
+  // switching to independent selling.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
@@ -108,7 +108,10 @@ export const shares: Kind = {
   move: (content, moving) => contentOf(withSnapshot(sharedOf(content), moving)),
 };
 
-/** Evens out spending rights by giving some of this replica's to each reachable replica that has fewer. */
+/**
+ * Rebalances a bounded counter: this replica gives some of its spending rights to each reachable replica that has
+ * fewer.
+ */
 function levelled(content: Content, { replica, copies, heard }: ReachablePeers): Content | null {
   const state = sharedOf(content);
   const own = partOf(state, replica, copies);

@@ -22,7 +22,7 @@ const PAIRS = 256;
 const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>
   transfers?.since === since ? transfers.given : [];
 
-/** A replica's net gain in a bounded counter's spending rights: those received from others minus those given away. */
+/** For a bounded counter: the spending rights that a replica has received, minus those it has given away. */
 export const gainOf = (
   transfers: RightsTransfers | undefined,
   since: Micros,

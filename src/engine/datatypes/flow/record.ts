@@ -1,6 +1,6 @@
 /**
- * Executes multi-step payments according to their state machine (`FlowTable`). Each key stores one customer's payments
- * and the stage that each has reached. The key has the same name as the customer's account: `service:name`.
+ * Executes multi-step payments according to their state machine (`FlowTable`). Each customer's payments and their
+ * current stages are stored under one key: the customer's account address, `service:name`.
  */
 import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
@@ -19,11 +19,11 @@ export interface Payment<Stage extends string = string> {
   readonly done?: readonly number[];
   /** Set when a service call times out and `failover` is on. Later calls then try another replica first. */
   readonly late?: true;
-  /** Set if a debit was declined. The client then gets the reply `insufficient` instead of `returned`. */
+  /** Set if a debit was declined, so that the client is told "insufficient funds" and not "money returned". */
   readonly short?: true;
 }
 
-/** Maximum payments per key. None is ever deleted, so that a repeated request is recognised and not paid twice. */
+/** Maximum payments per key. Payments are never deleted, so that a retry is recognised and not paid twice. */
 const MOST = 1000;
 const BACKOFF = [1_000_000, 2_000_000, 4_000_000, 8_000_000];
 
@@ -41,7 +41,7 @@ export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, p
 const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
-/** The payment's next stage: `next`, or `onExceeded` if the money at risk would exceed `table.limit`. */
+/** Returns the stage that a payment moves to: `next`, or `onExceeded` if `next` would put too much money at risk. */
 function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
   const { each = Infinity, total = Infinity, onExceeded } = table.limit;
@@ -111,8 +111,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore a result that no payment is waiting for. For `pay-to`, return a copy of `seen`: returning the same object
-  // would change the trace hashes of existing runs.
+  // Ignore a result that no payment is waiting for. Both branches return the same content, but `pay-to` must return a
+  // new object to keep the trace hashes of existing runs.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -129,7 +129,7 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   if (result) return returned(table, seen, result);
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
-    // A cancellation may overtake its payment. Store a placeholder under the payment's id, so that it never starts.
+    // A cancellation may overtake its payment. A placeholder under the payment's id stops the payment from starting.
     const mark = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
     return paymentIn(seen, mark.id) ? seen : contentOf(table, [...payments, mark]);
   }

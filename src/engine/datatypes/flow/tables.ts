@@ -51,7 +51,10 @@ export const UPI_FLOW = {
   },
 } satisfies FlowTable;
 
-/** A saga (Garcia-Molina and Salem 1987): a credit that times out is cancelled before the debit is refunded. */
+/**
+ * A payment as a saga (Garcia-Molina and Salem 1987). If the credit times out, it is cancelled and then the debit is
+ * refunded.
+ */
 export const SAGA = {
   ...UPI_FLOW,
   calls: { ...UPI_FLOW.calls, cancel },
@@ -62,7 +65,10 @@ export const SAGA = {
   },
 } satisfies FlowTable;
 
-/** Injected bug: refunds after a timeout without cancelling the credit, so a lost reply creates money. */
+/**
+ * A deliberately buggy saga. On a timeout it refunds the payer without cancelling the payee's credit, so a lost reply
+ * creates money.
+ */
 export const HASTY: FlowTable = {
   ...SAGA,
   stages: { ...SAGA.stages, giving: { ...UPI_FLOW.stages.giving, onTimeout: 'returning' } },
@@ -98,7 +104,10 @@ export const TWO_PHASE = {
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/** The Reserve Bank of India's limit per offline sale, in rupees (August 2023). Its limit on the total is Rs 2,000. */
+/**
+ * The Reserve Bank of India's cap per offline sale, in rupees (August 2023). Its cap on total offline spending is Rs
+ * 2,000.
+ */
 export const FLOOR_LIMIT = 500;
 
 /** A card terminal that approves small sales offline. The shop bears the loss if the bank later declines one. */
@@ -137,7 +146,10 @@ export const TERMINAL = {
   limit: { each: FLOOR_LIMIT, total: 2000, onExceeded: 'reversing' },
 } satisfies FlowTable;
 
-/** An outbox for batched bank transfers (India's NEFT): it accepts an order at once, then resends it until answered. */
+/**
+ * An outbox for batched bank transfers (India's NEFT). It acknowledges a transfer at once, then retries it until it
+ * gets a reply.
+ */
 export const ORDERS: FlowTable = {
   request: 'pay',
   calls: { order: { act: 'order' } },

@@ -133,7 +133,8 @@ function sharedOut(rights: Kind): Partial<Kind> {
 }
 
 /**
- * Creates the ledger data type. `rights` is the bounded counter used to limit each replica to its share of the balance.
+ * Creates the ledger data type. `rights` is a bounded counter that limits each replica to spending its own share of the
+ * balance.
  */
 export const ledgerWith = (rights: Kind): Kind => ({
   name: 'ledger',
@@ -148,7 +149,7 @@ export const ledgerWith = (rights: Kind): Kind => ({
   // Adapts the ledger to a key's settings. A spending `limit` applies only if replicas merge their ledgers.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // Let other services call no actions (`serves`), since their debits would bypass the spending limit.
+    // Forbid calls from other services (empty `serves`), since their debits would bypass the spending limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

@@ -27,7 +27,7 @@ const changedBy =
     }
     const removed = actionFieldsOf(change, 'remove');
     if (!removed) return null;
-    // A remove deletes only what the client last read (`at.shown`). If it never read the set, use the current state.
+    // A remove deletes only the adds that the client has seen (`at.shown`), or all adds if it never read the set.
     const shown = at.shown ? stateOf(at.shown) : state;
     return contentOf(remove(state, String(removed['item']), shown));
   };

@@ -24,7 +24,7 @@ const tagsOf = ({ items }: OrSet, item: string): readonly ChangeTag[] =>
 const sorted = (items: ReadonlyMap<string, readonly ChangeTag[]>): OrSet['items'] =>
   [...items].filter(([, tags]) => tags.length > 0).sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** Adds `item`. The new tag replaces the item's older tags. */
+/** Adds `item` under `tag`, the unique id of this add. It replaces the tags of the item's earlier adds. */
 export function add(state: OrSet, item: string, tag: ChangeTag): OrSet {
   const items = new Map(state.items).set(item, [tag]);
   return { items: sorted(items), heard: greater(state.heard, [tag]) };

@@ -31,8 +31,8 @@ function written(
 }
 
 /**
- * Counts how often the string `textKind` was inserted. Later edits cannot split a match, because `letters` is in
- * creation order.
+ * Counts how often the string `textKind` was inserted. A plain substring search works despite later edits, because
+ * `letters` is in creation order, not display order.
  */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
@@ -41,8 +41,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts acknowledged characters that the text has lost; deleted ones are not lost. Checks both single characters and
- * whole inserted strings, since either check alone can miss a loss.
+ * Counts the acknowledged characters that were lost rather than deleted. It compares both single characters and whole
+ * inserted strings, because either method alone can miss a loss.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -88,8 +88,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Lists the character ids of the text that the client saw, since edit positions refer to that text. Omits
-    // characters that last-writer-wins has discarded.
+    // The ids of the characters that the client saw, since its edit's positions refer to those. Leaves out characters
+    // that last-writer-wins has since discarded.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

@@ -1,7 +1,7 @@
 /**
- * A text CRDT after Fugue (Weidner and Kleppmann 2023, section 4.1). Characters form a tree: a new one becomes the
- * right child of its predecessor or, if that has one, the left child of its successor. Concurrently typed runs
- * therefore never interleave. Removed characters stay as tombstones.
+ * A text CRDT based on Fugue (Weidner and Kleppmann 2023, section 4.1), in which concurrently typed passages never
+ * interleave. Characters form a tree: a new one becomes its predecessor's right child or, if that place is taken, its
+ * successor's left child. Removed characters stay as tombstones.
  */
 import type { ClientId, ReplicaId } from '../../model.ts';
 import { byTag, isTag } from '../record.ts';
@@ -102,7 +102,10 @@ function placeAfter(
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
-/** Inserts characters after `after` with consecutive ids, each as the right child of the previous one. */
+/**
+ * Inserts characters after the one with id `after`. They get consecutive ids and form a chain of right children in the
+ * text's tree.
+ */
 export function insert(
   letters: TextCharacters,
   graphemes: readonly string[],

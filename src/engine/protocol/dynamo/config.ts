@@ -44,7 +44,7 @@ function withInjectedBug({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>):
   };
 }
 
-/** Fills in the defaults. `n` defaults to all members that store data, in a single region. */
+/** Fills in the defaults. By default there is one region, and `n` is the number of members that store data. */
 export function dynamoConfig(
   members: readonly ReplicaId[],
   given: Partial<Omit<DynamoConfig, 'members'>> = {},

@@ -20,7 +20,7 @@ export function confirm(
   state.confirmed.set(key, known.with(peer, all));
 }
 
-/** For each other replica that owns `key`, the content that this replica knows it to hold, or null if unknown. */
+/** The content that the other owners of `key` are known to hold, one entry per owner; null where unknown. */
 export const peerContentsOf = ({ state }: DynamoStep, key: Key): readonly (Content | null)[] =>
   walkOf(state.ring, key)
     .owners.filter((owner) => owner !== state.self)

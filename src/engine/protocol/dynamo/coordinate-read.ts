@@ -196,7 +196,7 @@ function conclude(
       return startWrite(step, made, readFrom);
     }
     case 'cas':
-      // Not atomic: another write may land between this comparison and replication.
+      // This compare-and-set is not atomic: another write may land between the comparison and this write.
       if (seen.id !== op.expected) {
         const reply = { outcome: 'failed', why: 'mismatch', seen, answeredBy: readFrom } as const;
         return step.out.respond(id, reply);

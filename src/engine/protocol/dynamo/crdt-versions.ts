@@ -42,7 +42,7 @@ export function joinVersions(
   };
 }
 
-/** Returns the CRDT version after `replica` changes `base` to `content`, advancing that replica's vector entry. */
+/** Returns the new CRDT version after `replica` changes the value in `base` to `content`. */
 export function withLocalChange(
   base: MergingVersion,
   { id }: Pick<Request, 'id'>,

@@ -1,6 +1,6 @@
 /**
- * Deduplicates retries by remembering each client's newest writes, since a client retries only its latest.
- * Simplification: a real store would give a retry a new timestamp.
+ * Deduplicates retries by remembering each client's latest writes, the only ones that it can retry. Deduplication is a
+ * simplification: a real store would give a retry a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';
@@ -8,7 +8,10 @@ import type { DynamoVersion } from './types.ts';
 
 const PER_CLIENT = 16;
 
-/** Stores each client's recent writes to recognise retries. Retries are rare, so `add` is optimized over lookup. */
+/**
+ * Stores each client's recent writes to recognise retries. Retries are rare, so fast inserts matter more than fast
+ * lookups.
+ */
 export class RecentWrites {
   /** For each client, its row in `heads` and `versions`. Rows are numbered in order of first appearance. */
   private rows = new Map<ClientId, number>();

@@ -171,7 +171,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   numbers,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // A majority is counted among the key's owners. The ring never changes, so the membership version (`since`) is 0.
+  // Only the key's owners count towards a majority. Membership never changes, so its version (`since`) is 0.
   deciders: (state, key) => ({ groups: [walkOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {

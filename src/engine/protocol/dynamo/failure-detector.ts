@@ -1,6 +1,6 @@
 /**
- * The local failure detector (Dynamo §4.8.3): a replica that is silent for too long is suspected. A wrong
- * suspicion costs availability or a hint, never correctness. Uses all-to-all heartbeats instead of gossip.
+ * A local failure detector (Dynamo §4.8.3) with all-to-all heartbeats, not gossip. It suspects replicas that stay
+ * silent. A false suspicion may fail a request or create a needless hint, but is safe.
  */
 import type { ReplicaId } from '../../model.ts';
 import { heartbeatFor, keepInOrder } from './round-trips.ts';

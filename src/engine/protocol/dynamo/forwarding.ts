@@ -1,4 +1,7 @@
-/** Request forwarding (Dynamo §4.5): a replica outside a key's preference list forwards to the nearest live member. */
+/**
+ * Request forwarding (Dynamo §4.5): a replica that is not in a key's preference list forwards the request to the
+ * nearest live replica that is.
+ */
 import { delegateOut } from '../delegate-out.ts';
 import type { Out, ReplicaId, Request } from '../../model.ts';
 import { placementOf, regionOf } from './placement.ts';

@@ -46,9 +46,9 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
 }
 
 /**
- * Stores a hint for an owner that missed a write, unless it has been down longer than the hint window (as in
- * Cassandra). Sloppy-quorum fallbacks do not use this: their hints count as acknowledgements and are always
- * stored. Simplification: the window starts over when this replica restarts.
+ * Stores a hint for an owner that missed a write, unless that owner has been down longer than the hint window (as in
+ * Cassandra). Sloppy-quorum fallbacks bypass this check, because their hints count as acknowledgements. Simplification:
+ * the window starts over when this replica restarts.
  */
 export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   const { state, config, steady, out } = step;
@@ -73,7 +73,7 @@ export function resendAllAfterRestart(step: DynamoStep): void {
   for (const owner of state.peers) sendHints(step, owner);
 }
 
-/** Retries the handoff to every live owner, in case a message was lost. */
+/** Resends stored hints to the live replicas that they are meant for, in case a message was lost. */
 export function onHintsTimer(step: DynamoStep): void {
   const { state, config, out } = step;
   const owners = new Set(state.hints.list.map(({ owner }) => owner));

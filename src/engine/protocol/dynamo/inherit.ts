@@ -17,8 +17,8 @@ function versionOf(
 ): DynamoVersion {
   const { key, value, stamp } = held;
   if (kindOf(key).join) {
-    // The key is a CRDT whose content is inherited from before a mode switch. Record that content as a new change by
-    // this replica, so that it is replicated to any replica that lacks it.
+    // This key is a CRDT. Record its value as a new change by this replica, so that the value spreads to any replica
+    // that lacks it after the mode switch.
     const before = held.merged ?? NO_HISTORY;
     const time = Math.max(at, (before[self] ?? 0) + 1);
     const merged = advanceVector(before, self, time);
@@ -30,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal when its service switches to Dynamo. Keys that the replica owns are stored, and other keys
- * become hints. Converted CRDT values are also hinted, so that they spread quickly.
+ * Builds a replica's journal when its service switches to Dynamo: owned keys are stored, and the rest become hints.
+ * With hinted handoff on, CRDT values that the switch converts (`move`) are always hinted, so that they spread quickly.
  */
 export function inherit(
   self: ReplicaId,

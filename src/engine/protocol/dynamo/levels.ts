@@ -1,6 +1,6 @@
 /**
- * A consistency level as in Cassandra, or an integer as Dynamo's R and W: how many replicas must respond, and
- * where. Quorums are counted over all of a key's owners, not just the reachable ones.
+ * Consistency levels: how many replicas must respond, and in which regions. A level is a Cassandra name or a number
+ * (Dynamo's R and W). Quorum sizes count all of a key's owners, even unreachable ones.
  */
 import type { ConsistencyLevelName as LevelName } from '../../validation/level.ts';
 import type { ReplicaId } from '../../model.ts';

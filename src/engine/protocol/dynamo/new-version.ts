@@ -62,7 +62,7 @@ export function changedVersion(
   return newVersion(step, request, content, read, dated);
 }
 
-/** Applies an update to a CRDT, after merging the version read with the local one so that no local change is lost. */
+/** Applies an update to a CRDT. First merges `read` with this replica's version, so that no local change is lost. */
 export function mergingVersion(
   step: DynamoStep,
   request: Request,
@@ -85,8 +85,8 @@ export function mergingVersion(
 }
 
 /**
- * Returns an increasing timestamp for a write. Unless `bareClock` or client timestamps are on, it also exceeds every
- * timestamp known here for the key, so that the write wins despite clock skew.
+ * Returns a write's timestamp, later than any that this replica has issued. Unless `bareClock` or client timestamps are
+ * on, it also exceeds the key's known timestamps, to win despite clock skew.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

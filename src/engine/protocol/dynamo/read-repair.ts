@@ -18,8 +18,8 @@ export function findStaleReplicas(
 }
 
 /**
- * Writes `newest` to the `stale` replicas and returns the remote ones. If `operation` is 0, they send no
- * acknowledgement.
+ * Writes `newest` to the `stale` replicas, and returns the remote ones among them. Pass 0 as `operation` if no
+ * acknowledgements are wanted.
  */
 export function repair(
   step: DynamoStep,

@@ -28,7 +28,7 @@ function rebalanced(
   const content = tend(value, { replica: self, copies: config.members.length, heard });
   if (!content) return null;
   state.lastStamp = Math.max(now, state.lastStamp + 1, stamp[0] + 1);
-  // Moving spending rights between replicas is not a client operation, so the new version keeps the previous id.
+  // Rebalancing is not a client operation, so the new version keeps the previous version's id.
   return { ...withLocalChange(version, value, content, self, [state.lastStamp, self]), seen };
 }
 

@@ -29,7 +29,7 @@ function convergenceBound({
   readRepair,
 }: DynamoConfig): number {
   const noticed = heartbeat + suspectAfter;
-  // Time to deliver a hint: it is stored after the write times out, and sent within one `hintInterval`.
+  // The longest delay before a hint is sent: the write must time out, then up to one `hintInterval` passes.
   const hints = hintedHandoff ? writeTimeout + hintInterval : 0;
   // Anti-entropy visits one peer per round, so comparing with all of them takes `members.length - 1` rounds.
   const compared = SPREAD * antiEntropyInterval * (members.length - 1);

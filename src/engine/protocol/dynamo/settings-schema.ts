@@ -20,7 +20,7 @@ export interface DynamoScenarioSettings {
   perRegion?: number;
   hintedHandoff?: boolean;
   hintInterval?: Micros;
-  /** When hints are sent. `interval`: only on the timer. `return` (default): also as soon as their owner is back. */
+  /** When hints are sent. `interval`: only on a timer. `return` (default): also as soon as the target replica is back. */
   handOffAt?: 'return' | 'interval';
   hintWindow?: Micros;
   antiEntropyInterval?: Micros; // 0 disables anti-entropy.
@@ -32,8 +32,8 @@ export interface DynamoScenarioSettings {
   heartbeat?: Micros;
   stamp?: 'coordinator' | 'client';
   /**
-   * If true, a coordinator timestamps a write with the plain reading of its clock. It does so even if it already stores
-   * a version with a later timestamp, which will then win over the new write.
+   * If true, a coordinator timestamps a write from its clock alone. The new write can then lose to a version with a
+   * later timestamp that the coordinator already stores.
    */
   bareClock?: boolean;
   /**
@@ -42,9 +42,8 @@ export interface DynamoScenarioSettings {
    */
   coordinator?: 'member' | 'any-replica' | 'outside';
   /**
-   * After this delay, an unfinished read asks one more replica, and a blocking read repair goes to the key's other
-   * replicas. Absent or 0 means never. "50p" to "99.9p" mean that percentile of the coordinator's recent read
-   * latencies.
+   * How long a read or a blocking read repair waits before trying more replicas. Absent or 0 means never. A value from
+   * "50p" to "99.9p" means that percentile of the coordinator's recent read latencies.
    */
   speculativeRetry?: Micros | Percentile;
   /**

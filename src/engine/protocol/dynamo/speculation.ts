@@ -37,8 +37,8 @@ export function armSpeculation(step: DynamoStep, operation: OperationId): void {
 }
 
 /**
- * How long, in µs, a read waits before it also asks another replica (speculative retry); 0 means never. If the setting
- * is a latency percentile, it is recomputed once per read timeout, as in Cassandra.
+ * How long, in µs, a read waits before asking an extra replica (speculative retry); 0 means never. A percentile-based
+ * delay is recomputed once per read timeout, as in Cassandra.
  */
 function speculationDelay({ state, config, steady }: DynamoStep): Micros {
   const { speculativeRetry, readTimeout } = config;
@@ -78,7 +78,7 @@ function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 're
   state.coordinations.set(id, { ...reading, asked });
 }
 
-/** If a blocking read repair is slow, sends it to the key's other replicas too; their acknowledgements also count. */
+/** When a blocking read repair is slow, sends it to the key's other replicas too and counts their acknowledgements. */
 function repairOthers(
   step: DynamoStep,
   { request, newest, readFrom }: Extract<Coordination, { kind: 'repairing' }>,

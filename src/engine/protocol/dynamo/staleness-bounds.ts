@@ -1,6 +1,6 @@
 /**
- * Bounds a replica's staleness from heartbeats. Clock skew cannot break the bound, but drift can. Each replica must
- * store every key, lose no acknowledged write, and track delivery of its own writes.
+ * Bounds a replica's staleness using heartbeats. The bound tolerates clock skew but not drift. It assumes that each
+ * replica stores every key, loses no acknowledged write and tracks its writes' delivery.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { supersedes } from './store.ts';
@@ -48,8 +48,8 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
 }
 
 /**
- * Returns a time such that `peer` has received all of this replica's earlier writes. The time is on the peer's clock;
- * null if unknown.
+ * Returns the time up to which `peer` has received all of this replica's writes, or null if unknown. The time is on the
+ * peer's clock.
  */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
@@ -59,8 +59,8 @@ export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId):
     (least, debt) => (debt.owner === peer && !isForgotten ? Math.min(least, debt.since) : least),
     steady,
   );
-  // Convert `since` from our clock to the peer's. The peer's clock read at least `sentAt` when ours read `heardAt`, so
-  // the result can be too early but never too late.
+  // Convert `since` from our clock to the peer's. When ours showed `heardAt`, the peer's showed at least `sentAt`, so
+  // the result may be too early but never too late.
   return since === NEVER ? null : sentAt + since - heardAt;
 }
 

@@ -44,7 +44,7 @@ export interface DynamoConfig {
   readonly kindOf: KindOf;
   readonly hintedHandoff: boolean;
   readonly hintInterval: Micros;
-  /** When hints are sent. `interval`: only on the timer. `return`: also as soon as their owner is back. */
+  /** When hints are sent. `interval`: only periodically. `return`: also as soon as their target replica is back. */
   readonly handOffAt: 'return' | 'interval';
   /** No new hints are stored for an owner that has been down longer than this. Existing ones stay. */
   readonly hintWindow: Micros;
@@ -56,11 +56,11 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * Who timestamps writes. A `coordinator` always picks a timestamp above those it holds for the key. A `client` uses
-   * its replica's clock unadjusted, and ties are broken by client.
+   * How the coordinator timestamps a write. `coordinator`: later than any timestamp that it holds for the key.
+   * `client`: by its clock alone, with ties broken by client id.
    */
   readonly stamp: 'coordinator' | 'client';
-  /** If true, a coordinator timestamps writes with its clock as is, like Cassandra, ignoring stored timestamps. */
+  /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
   readonly bareClock: boolean;
   readonly readFanout: Fanout;
   readonly writeFanout: Fanout;
@@ -132,8 +132,8 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * The highest write id ever stored as a hint, indexed by the replica that the hint is for and then by client. A write
-   * with a higher id cannot be a duplicate, so it needs no check.
+   * The highest write id ever stored as a hint, by target replica and then by client. A write with a higher id can skip
+   * the duplicate check.
    */
   readonly latest: Map<ClientId, VersionId>[];
 }
@@ -142,7 +142,7 @@ export interface HintStore {
 export interface UndeliveredVersion {
   readonly owner: ReplicaId;
   readonly version: DynamoVersion;
-  /** When the version was made, by the monotonic clock. */
+  /** When the version was created, by this replica's monotonic clock. */
   readonly since: Micros;
 }
 
@@ -151,8 +151,8 @@ export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly sentAt: Micros;
   /**
-   * The `sentAt` of the last heartbeat that came the other way, echoed back to measure the round trip; null if none
-   * came. `held` is the time since that heartbeat arrived.
+   * Measures the round trip: `echo` is the `sentAt` of the last heartbeat received from the peer (null if none), and
+   * `held` is the time since that heartbeat arrived.
    */
   readonly echo: Micros | null;
   readonly held: Micros;
@@ -163,7 +163,7 @@ export interface Heartbeat {
 export type DynamoMessage =
   | Heartbeat
   | PaxosMessage
-  /** A client request forwarded by a non-owner. `pass-back` carries its reply. */
+  /** A client request, forwarded by a replica outside the key's preference list. `pass-back` carries the reply. */
   | { readonly kind: 'pass-on'; readonly request: Request }
   | { readonly kind: 'pass-back'; readonly id: OperationId; readonly reply: Reply }
   | { readonly kind: 'read-request'; readonly operation: OperationId; readonly key: Key }
@@ -267,7 +267,7 @@ export type Coordination =
   | {
       readonly kind: 'reading';
       readonly request: Request;
-      /** Start time by this replica's wall clock. `since` is the same by its monotonic clock. */
+      /** When the read started: `askedAt` on this replica's wall clock, and `since` on its monotonic clock. */
       readonly askedAt: Micros;
       readonly since: Micros;
       readonly asked: readonly ReplicaId[];
@@ -331,14 +331,14 @@ export interface DynamoState {
   debts: readonly UndeliveredVersion[];
   /** For each key, the version that each replica is known to hold. Tracked only for data types that need it. */
   readonly confirmed: Map<Key, readonly (DynamoVersion | null)[]>;
-  /** For each peer, the time on this replica's monotonic clock up to which it has all of that peer's writes. */
+  /** For each peer, the time up to which all its writes have arrived here, by this replica's monotonic clock. */
   readonly upTo: Micros[];
   /**
    * The latest writes that this replica has seen from each client, kept so that a retried write gets its original
    * timestamp.
    */
   readonly remembered: RecentWrites;
-  /** Each client's latest update declined here, so that a retry gets the same reply. */
+  /** For each client, the last update that this replica declined, so that a retry gets the same reply. */
   readonly declined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;
   readonly paxos: PaxosState;

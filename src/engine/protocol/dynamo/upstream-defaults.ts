@@ -1,4 +1,7 @@
-/** How this simulator's defaults differ from the Dynamo paper's, or from Cassandra's where the paper does not apply. */
+/**
+ * Lists where the simulator's defaults differ from the Dynamo paper's. Settings outside the paper are compared with
+ * Cassandra's defaults.
+ */
 import type { ProtocolSetup, UpstreamDefault } from '../record.ts';
 import { outsideOf } from './resolve-config.ts';
 import { hostsPerRegion } from './settings-schema.ts';
@@ -113,15 +116,18 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
 /** The usual replication factor of real deployments. */
 const USUAL_REPLICATION = 3;
 
-/** Returns settings for three replicas per key, in total or per region. Null if the other settings do not allow it. */
+/**
+ * Returns settings for three replicas per key, in total or per region. Null if every host must store every key, or if
+ * too few replicas would remain for the quorums.
+ */
 function threeReplicas(
   setup: ProtocolSetup,
   where: 'in all' | 'in each region',
 ): DynamoScenarioSettings | null {
   const { n, perRegion, age, darkAfter } = setup.settings as DynamoScenarioSettings;
-  // Bounded staleness (`age`, `darkAfter`) needs every host to store every key, not just three hosts.
+  // Bounded staleness (`age`, `darkAfter`) needs every host to store every key, so do not limit the replica count.
   if (age === true || darkAfter !== undefined) return null;
-  // Keep the scenario's own `n` or `perRegion`; the two are mutually exclusive.
+  // If the scenario sets `n` or `perRegion`, keep that setting. Never add the other: they are mutually exclusive.
   if (n !== undefined) return { n };
   if (perRegion !== undefined) return { perRegion };
   const outside = outsideOf(setup);

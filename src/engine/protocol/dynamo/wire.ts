@@ -52,7 +52,7 @@ export function serviceMicros(message: DynamoMessage, unit: Micros): Micros {
   return message.kind === 'heartbeat' ? 0 : unit;
 }
 
-/** Rejects a forwarded request when the queue is full. It never started, so the failure is definite. */
+/** The reply to a forwarded request that found the queue full. The request never ran, so it definitely failed. */
 export function refusal(message: DynamoMessage): DynamoMessage | null {
   if (message.kind !== 'pass-on') return null;
   const reply = { outcome: 'failed', why: 'overload', answeredBy: [] } as const;
@@ -101,7 +101,9 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/** Returns a message's numeric fields as a fast path for the trace hash, or null if the message has no fast path. */
+/**
+ * Lists a message's numeric fields to speed up trace hashing. Null means that the hasher must scan the message itself.
+ */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   if (message.kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;

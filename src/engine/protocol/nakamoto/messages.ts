@@ -15,7 +15,10 @@ export type NakamotoNote =
   | { readonly kind: 'block-reorg'; readonly height: number; readonly discarded: number }
   /** The block at `height`, which holds the request, has enough confirmations. */
   | { readonly kind: 'block-confirmed'; readonly height: number; readonly id: OperationId }
-  /** A read, or a payment that the balance does not cover, was answered at once from the newest confirmed block. */
+  /**
+   * The replica answered at once from its newest confirmed block. This happens for reads and for payments that exceed
+   * the balance.
+   */
   | { readonly kind: 'block-read'; readonly height: number; readonly id: OperationId }
   /** A pending request was dropped because another payment in the chain spent the money that it needs. */
   | { readonly kind: 'block-conflict'; readonly id: OperationId };

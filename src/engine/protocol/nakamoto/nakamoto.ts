@@ -168,7 +168,7 @@ function answer(state: NakamotoState, id: OperationId, reply: Reply, out: Out<Ty
   if (state.asked.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
 }
 
-/** Answers the requests that have enough confirmations, and drops payments whose money is already spent. */
+/** Answers the requests whose block has enough confirmations, and drops payments that would spend money twice. */
 function settle(state: NakamotoState, out: Out<Types>): void {
   const confirmed = confirmedIn(state).block.height;
   for (const id of state.asked) {

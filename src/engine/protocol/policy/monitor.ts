@@ -23,7 +23,7 @@ export interface Monitor {
 
 const intervalFrom = (since: Micros): Interval => ({ since, requests: 0, timely: 0, late: 0 });
 
-/** Creates the monitor of a starting replica, which treats every peer as just heard from. */
+/** Creates a replica's monitor at startup. Every peer counts as just heard from. */
 export const startMonitor = (replicas: number, now: Micros): Monitor => ({
   intervals: [intervalFrom(now)],
   heardAt: Array.from({ length: replicas }, () => now),

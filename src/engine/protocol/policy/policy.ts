@@ -84,8 +84,8 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica already leads, so the takeover only changes the voters and needs no delay. With `yields`, a concurrent
-  // takeover by another replica wins.
+  // This replica is already the leader, so just change the voters, at once. If another replica takes over at the same
+  // time, `yields` lets that replica win.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 

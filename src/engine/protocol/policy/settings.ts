@@ -49,7 +49,7 @@ export interface PolicySettings {
   off?: boolean;
   /** How often each replica evaluates the rules. */
   every?: Micros;
-  /** The time over which `load` and `late` are averaged. */
+  /** The time window over which a replica averages its request rate (`load`) and late replies (`late`). */
   window?: Micros;
   /** Minimum time between two changes of a replica's active rule. */
   hold?: Micros;

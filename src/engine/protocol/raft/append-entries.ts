@@ -158,7 +158,10 @@ export function onAppendEntriesReply(
   advanceReads(state, lead, context);
 }
 
-/** Called when the leader's disk has synced up to `record`. Its own log then counts towards commit. */
+/**
+ * Called once the leader has synced its log to disk up to `record`. Its own copy of those entries then counts towards
+ * the commit quorum.
+ */
 export function onSynced(state: RaftState, context: RaftContext, record: RaftRecord): void {
   const { role: lead, self, term } = state;
   if (lead.kind !== 'leader' || record.kind !== 'entries') return;
@@ -172,7 +175,10 @@ export function onSynced(state: RaftState, context: RaftContext, record: RaftRec
   advanceReads(state, lead, context);
 }
 
-/** Advances the commit index after a replica's log reached `match`. Returns true if it broadcast the new index. */
+/**
+ * Advances the commit index now that a replica has stored entries up to index `match`. Returns true if it sent the new
+ * commit index to the followers.
+ */
 function commitUpTo(
   state: RaftState,
   lead: LeaderState,
@@ -195,7 +201,7 @@ function backOff(
   refusedIndex: number,
   { conflictTerm, conflictIndex }: NonNullable<AppendReply['refused']>,
 ): boolean {
-  // Ignore rejections that predate the last back-off or a later acknowledgement.
+  // Ignore a stale rejection: the follower has since acknowledged that index, or `next` has already moved back.
   if (refusedIndex <= progress.match) return false;
   if (progress.probing && refusedIndex !== progress.next - 1) return false;
   const last = conflictTerm >= 0 ? lastOfTerm(state.log, refusedIndex, conflictTerm) : -1;

@@ -83,7 +83,10 @@ export function closeBreaker(breakers: Breakers, service: string): Breakers {
   return new Map([...breakers].filter(([name]) => name !== service));
 }
 
-/** Records a timed-out call. If the breaker is half-open, only a timeout of the trial request ends the trial. */
+/**
+ * Records a timed-out call. A half-open breaker keeps waiting for its trial request, unless that is the call that timed
+ * out.
+ */
 export function recordBreakerTimeout(
   breakers: Breakers,
   service: string,

@@ -39,7 +39,10 @@ interface CallingState extends RaftState, AdmissionState {
 const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
-/** True if this leader is committing the operation, or if the operation awaits a service call that has a timeout. */
+/**
+ * True if the operation will still get a reply or time out: this leader is committing it, or it awaits a service call
+ * that has a timeout.
+ */
 function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
   return [...errands.values()].some(
@@ -90,15 +93,15 @@ function afterStep(
 }
 
 /**
- * Wraps `raft` so that it can call other services. `limits` caps the client requests per second that may use each of
- * those services.
+ * Wraps `raft` so that it can call other services. `limits` holds a rate limit for each called service, in client
+ * requests per second.
  */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,
   limits?: Readonly<Record<string, number>>,
 ): Protocol<RaftTypes> {
-  /** Applies admission control. Returns true if the request was refused, before any effect. */
+  /** Admission control: returns true if it refuses the request. A refused request has no effect. */
   const refuses = (
     state: CallingState,
     input: Input<RaftTypes>,

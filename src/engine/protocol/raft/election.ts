@@ -79,7 +79,7 @@ export function becomeLeader(
 ): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // Heartbeat rounds are identified by their send time, so the fields that refer to a round start at `now`.
+  // A heartbeat round is identified by its send time, so `round`, `confirmed` and `acked` start at `now`.
   const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),

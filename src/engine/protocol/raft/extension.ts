@@ -43,8 +43,8 @@ export const raftExtension: Extension = {
     answerOwnReads(state, context);
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
-    // Skip membership changes while a leadership transfer waits for pending requests. A leader that was removed from
-    // the voters must keep leading until the transfer is done.
+    // Postpone membership changes while a leadership transfer waits for pending requests. Otherwise a leader that is
+    // being removed from the voters would step down before the transfer is done.
     if (!isDraining(state)) changeMembers(state, context);
     ship(state, context);
   },

@@ -9,14 +9,14 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Scales timestamps to below 1, losslessly. At a mode switch, this makes versions that never reached the Raft log lose
- * to logged versions, whose timestamp is their term (at least 1).
+ * At a mode switch, a version that never reached the Raft log must lose to every logged one. This factor scales its
+ * timestamp below 1 (the lowest term) without losing precision.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * The versions to hand to the next protocol at a mode switch, after applying the whole log, even uncommitted entries.
- * Their timestamps (term, index) are far below clock times, so any later write wins.
+ * Exports the data for a mode switch, with the whole log applied, even uncommitted entries. Each timestamp is (term,
+ * index), far below any clock time, so any later write wins.
  */
 export function exportVersions(
   state: RaftState,

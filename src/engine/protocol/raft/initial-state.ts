@@ -9,7 +9,7 @@ export function resolveReplicaConfigs(setup: ProtocolSetup): readonly RaftConfig
   const config = resolveRaftConfig(setup);
   const { elapsed, start } = setup.settings as RaftScenarioSettings;
   if (elapsed === undefined && start === undefined) return hosts.map(() => config);
-  // At time 0, how long ago the replicas last heard from a leader. Each replica adds its own `elapsed` to this.
+  // Time since the replicas last heard from a leader, at the run's start. A per-replica offset is added below.
   const common = elapsed ? sampleDelay(elapsed, setup.draw('elapsed')) : 0;
   return hosts.map((host) => {
     const { term, log = [], elapsed: own = 0 } = start?.[host] ?? {};

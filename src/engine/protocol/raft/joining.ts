@@ -29,15 +29,15 @@ export interface JoiningConfig extends RaftConfig {
 export interface JoiningState extends RaftState {
   readonly brings: readonly HeldVersion[];
   readonly since: Micros;
-  /** After a switch to Raft, each replica sends its data to the leader. This is the term and time of the last attempt. */
+  /** The term and time at which this replica last sent the leader its data from before the switch to Raft. */
   told: { readonly term: number; readonly at: Micros };
   /** When this replica became leader; null if it is not the leader. */
   leadsSince: Micros | null;
 }
 
 /**
- * After a switch to Raft, the leader logs a command that opens the service to clients. The command uses this fake
- * client id, so that duplicates of it are detected like a client's retries.
+ * Fake client id for the command that opens the service to clients after a switch to Raft. With a client id, the
+ * command is deduplicated like any retried request.
  */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
@@ -129,7 +129,8 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Until this replica's data from before the switch to Raft (`brings`) is committed, report it as hints for itself.
+    // Data from before the switch to Raft (`brings`) is not in the log at first. Until it is committed, report it as
+    // hints, so that the metrics count it as pending.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

@@ -18,8 +18,8 @@ type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'w
 /** The leader's record of one follower's clock readings, used to bound how stale that follower's local reads can be. */
 interface FollowerClock {
   /**
-   * A clock time that the follower reported, and when the leader received it. The leader may use it to bound the
-   * follower's staleness only after a majority has acknowledged a later heartbeat.
+   * A clock reading from the follower, and when the leader received it. It cannot be used to bound staleness until a
+   * majority has acknowledged a later heartbeat.
    */
   readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmed: Micros;
@@ -52,8 +52,8 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // A mark tells a replica that the log up to `commitIndex` was current at a given time. Issue none while the replica
-  // is waiting for those entries in a later batch.
+  // `mark` tells a follower that the log up to `commitIndex` was current at a given time. If the follower gets the log
+  // in batches, renew the mark only once its batch reaches that index.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -82,10 +82,7 @@ export function createLocalReadsRaft(
   const isRecent = (state: AgedState, { after }: Request, now: Micros): boolean =>
     ageOf(state, now) <= maxAge && !(after && isBefore(positionOf(state), after));
 
-  /**
-   * Wraps `out` so that replies and messages say how stale this replica may be. `age` is the staleness bound for a
-   * read.
-   */
+  /** Wraps `out` to add staleness information to replies and messages. Replies to reads report `age`. */
   function effects(
     state: AgedState,
     now: Micros,
@@ -131,8 +128,8 @@ export function createLocalReadsRaft(
         const { request } = input;
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
-        // This replica is too stale, so refuse the read or pass it to the leader. Always refuse if the client has seen
-        // a newer epoch, because this replica's leader is then stale too.
+        // This replica is too stale, so refuse the read or pass it to the leader. If the client has seen a newer forced
+        // takeover (`epoch`), the leader is stale too, so always refuse.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

@@ -74,7 +74,7 @@ export function firstOfTerm(log: Log, index: number): number {
 
 export function lastOfTerm(log: Log, index: number, term: number): number {
   let last = Math.min(index, lastIndex(log));
-  // Terms never decrease along a log, so stop at the first term that is not higher.
+  // Search backwards. Terms never decrease along a log, so the search can stop at `term` or below.
   while (termAt(log, last) > term) last--;
   return termAt(log, last) === term ? last : -1;
 }

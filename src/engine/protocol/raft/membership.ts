@@ -55,8 +55,8 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * A leader that is the only voter confirms its own heartbeats, so silent learners cannot make it step down.
- * Single-replica services skip this, to keep their saved runs replaying unchanged.
+ * Lets a sole voter acknowledge its own heartbeats, so that it stays leader even if no learner replies. Skipped for
+ * single-replica services, so that their saved runs replay unchanged.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
@@ -94,9 +94,11 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Skip a membership request that is outdated or already in effect. Do not clear it: this leader may be stale.
+  // Skip a membership request that is outdated or already in effect. Keep it in `wanted`, though, because this leader's
+  // view of the membership may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
-  // A leader must commit an entry in its own term before changing voters (fixes the bug in dissertation 4.1).
+  // A leader must commit an entry in its own term before changing voters. The algorithm in dissertation 4.1 is unsafe
+  // without this.
   const ownTerm = termAt(state.log, commitIndex) === state.term;
   if (!ownTerm && bug !== 'membership-before-own-term-commit') return;
   if (!wanted.members.every((id) => members.includes(id) || isNear(state, lead, id))) return;

@@ -1,8 +1,7 @@
 /**
- * The state machine of a service that has just switched to Raft. Each replica submits its pre-switch versions as a
- * log entry. Requests are refused until a majority's versions are merged and the leader opens the service. A late
- * submission is merged unless the log has since written the key, so that no reply is contradicted. CRDTs are
- * always merged.
+ * Carries a service's data over when it switches to Raft. Each replica submits its old data as a log entry, and
+ * requests are refused until a majority's data is merged. Data that arrives later is ignored for keys written since the
+ * switch (except CRDTs), so that no reply is contradicted.
  */
 import { compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
@@ -24,8 +23,8 @@ import type { StateMachine } from '../state-machine/types.ts';
 import { majority } from './state.ts';
 
 /**
- * A log command used after a service switches to Raft. It either submits the data that a replica held before the
- * switch, or opens the service to clients. The inherited `op` field is unused.
+ * A log command used after a switch to Raft. It carries the data that one replica held before the switch, or is `open`,
+ * which opens the service to clients. The inherited `op` field is unused.
  */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';
@@ -51,8 +50,8 @@ export const isMerge = (request: Request): request is MergeRequest => 'merge' in
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
 /**
- * Wraps `machine` so that it inherits the data from before the switch to Raft. It starts once a majority of `voters`
- * have submitted their data.
+ * Wraps a state machine so that it inherits the replicas' data after a switch to Raft. It serves no operations until a
+ * majority of `voters` have submitted their data.
  */
 export function createMerging<S extends object>(
   machine: StateMachine<S>,

@@ -21,7 +21,7 @@ export interface Configuration {
   /** Log index of the configuration entry. */
   readonly index: number;
   readonly groups: readonly (readonly ReplicaId[])[];
-  /** Sequence number of the operator's request behind this configuration; initially 0. */
+  /** Sequence number of the membership request that created this configuration; 0 for the initial one. */
   readonly order: number;
 }
 
@@ -163,7 +163,7 @@ export type RaftNote =
       readonly kind: 'became-leader';
       readonly term: number;
       readonly votes: number;
-      /** In a `became-leader` event: the total number of voters. Set only if some replicas are non-voters. */
+      /** The total number of voters. Set only if some replicas are non-voters. */
       readonly of?: number;
     }
   | {
@@ -180,7 +180,7 @@ export type RaftNote =
       readonly why: 'old-term' | 'already-voted' | 'log-behind' | 'hears-leader';
     }
   | { readonly kind: 'appended'; readonly index: number; readonly id: OperationId }
-  /** A configuration was appended. If `joint`, `members` vote together with the previous members. */
+  /** A configuration entry was appended. `joint` is true for the joint consensus of old and new members. */
   | {
       readonly kind: 'changed-members';
       readonly index: number;

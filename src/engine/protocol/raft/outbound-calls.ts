@@ -76,8 +76,8 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment moved to a stage that makes the same call. Reset the call's backoff and timeout, but not its
-      // attempt count.
+      // The payment has moved to a new stage that makes the same call. Reset the call's backoff and timeout, but keep
+      // its attempt count.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -119,7 +119,7 @@ export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out
   else out.cancelTimer('call');
 }
 
-/** Builds the log command that delivers a call's result to the key that made the call. */
+/** Builds the log command that stores the result of a call to another service, in the value that is waiting for it. */
 export function callResultCommand(
   { call, by }: OutboundCall,
   answer: Returned,

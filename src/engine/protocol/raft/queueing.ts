@@ -1,6 +1,6 @@
 /**
- * Wraps Raft so that requests wait for a leader, as in etcd, until their client gives up. A write that may already be
- * in the log is never resent, so its client times out.
+ * Wraps Raft so that, as in etcd, a request waits for a leader until its client gives up. A write that may already be
+ * in the log is not resent; its client just times out.
  */
 import type {
   ClientId,
@@ -19,7 +19,7 @@ interface Open {
   readonly request: Request;
   readonly until: Micros;
   /**
-   * Set while the request is queued because Raft refused it. It holds that refusal, and the term and leader at the
+   * Set while the request waits in the queue after Raft refused it. Holds the refusal, and the term and leader at that
    * time.
    */
   readonly queued?: {
@@ -72,7 +72,7 @@ function expire(state: QueueingState, now: Micros, out: Out<RaftTypes>): void {
   armTimer(state, now, out);
 }
 
-/** Dequeues the requests to retry: those that definitely failed under an earlier leader or term. */
+/** Dequeues the requests that can be retried: they definitely failed, and the leader or term has since changed. */
 function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] {
   const requests: Request[] = [];
   if (leader === null) return requests;

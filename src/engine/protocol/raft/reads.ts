@@ -16,7 +16,8 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // If a learner gets log entries only at intervals, the leader serves its reads, so that they need not wait.
+  // True if `origin` is a learner that gets the log in batches. The leader serves its reads, so that they need not wait
+  // for the next batch.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).
@@ -48,7 +49,7 @@ export function advanceReads(state: RaftState, lead: LeaderState, context: RaftC
   const knowsCommitted =
     termAt(state.log, state.commitIndex) === state.term ||
     context.config.bug === 'read-index-before-noop';
-  // Reads without a read index are at the end of the list, so checking the last read is enough.
+  // Reads that still need a read index are always last in the list, so check only the last one.
   if (knowsCommitted && lead.reads[lead.reads.length - 1]!.readIndex < 0)
     giveIndex(state, lead, context);
   for (const read of lead.reads) {

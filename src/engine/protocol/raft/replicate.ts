@@ -151,8 +151,8 @@ function reachedIn(
 }
 
 /**
- * Counts the members of `group` that have reached `value`. A leader being removed is not in the group, so it does
- * not count (dissertation 4.2.2).
+ * Counts the members of `group` whose progress is at least `value`. A leader that is being removed is not in the group,
+ * so it does not count (dissertation 4.2.2).
  */
 function countFrom(
   value: number,
@@ -175,7 +175,8 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   // The leader steps down if no majority responds within `limit`. Count from when the last acknowledged heartbeat was
   // sent (`round`), so that network delay cannot extend its leadership.
   const limit = config.electionTimeoutMax;
-  // Cap the timer at `2 * limit`, so that setting the clock back cannot delay the leader's step-down any further.
+  // If the clock was set back, the send time `round` is in the future. Cap the wait so that the leader still steps
+  // down.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }

@@ -27,7 +27,7 @@ export interface RaftScenarioSettings {
   diskStallsLeader?: boolean;
   /** How long a request waits for a leader, unless its client gives up first. 0 disables waiting. */
   requestTimeout?: Micros;
-  /** How long all replicas have gone without hearing from a leader at the start. Drawn once per run. Default: 0. */
+  /** How long before the run starts the replicas last heard from a leader. Sampled once per run. Default: 0. */
   elapsed?: LatencySpec;
   /** Each replica's persistent state at time 0, by host. Default: empty. */
   start?: Record<string, RaftStart>;
@@ -43,13 +43,13 @@ export interface RaftScenarioSettings {
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
   /** With local reads: if true, replies include an upper bound on their staleness. */
   age?: boolean;
-  /** With local reads: the maximum staleness at which a replica still serves a read. Setting it also enables `age`. */
+  /** With local reads: a replica serves a read only if its data is at most this stale. Implies `age: true`. */
   maxAge?: Micros;
   /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
   /** Whether a replica too stale for `maxAge` or `session` forwards the read to the leader (default) or refuses it. */
   whenStale?: 'forward' | 'refuse';
-  /** By host: the interval at which log entries are sent to it while it is a learner. Default: 0 (immediately). */
+  /** How often the leader sends log entries to each learner, keyed by host. Default: 0 (immediately). */
   shipEvery?: Record<string, Micros>;
   /** The clock drift that leases tolerate, in microseconds per second. */
   driftBound?: number; // Default: 10,000 (1%).
@@ -62,7 +62,7 @@ export interface RaftScenarioSettings {
    * duration `pause`.
    */
   breaker?: { after: number; pause: Micros };
-  /** Rate limits by downstream service name: the number of requests admitted per second that need that service. */
+  /** For each downstream service, the limit on requests per second that need to call it. */
   limits?: Record<string, number>;
   /** For a bank: the debits and credits it accepts per second, beyond which it declines. Absent means unlimited. */
   capacity?: number;
@@ -131,7 +131,7 @@ export function checkRaft(
   const { electionTimeoutMin, electionTimeoutMax } = raftConfig([], settings);
   const { elapsed, members, shipEvery = {}, start = {} } = settings as RaftScenarioSettings;
   const problem =
-    // Compare with defaults filled in, since a scenario may set just one of the two timeouts.
+    // A scenario may set only one of the two timeouts, so compare them with the defaults filled in.
     ordered(electionTimeoutMin, electionTimeoutMax, path, [
       'electionTimeoutMin',
       'electionTimeoutMax',

@@ -62,8 +62,8 @@ export interface RaftConfig {
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
   /**
-   * How long a request waits for a leader. If 0, the replica only probes its peers for up to `gather`, then refuses the
-   * request.
+   * How long a request waits for a leader. If 0, a replica with no leader just probes its peers, with timeout `gather`,
+   * and then refuses the request.
    */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
@@ -71,7 +71,7 @@ export interface RaftConfig {
   /** How long no other leader can be elected after a majority acknowledges a heartbeat round. 0 disables leases. */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
-  /** By replica: the interval at which log entries are sent to it while it is a learner; 0 means immediately. */
+  /** Per replica: how often the leader sends it log entries while it is a learner. 0 means without delay. */
   readonly shipEvery?: readonly Micros[];
   readonly breaker?: BreakerSettings;
   readonly bug?: RaftBug | LedgerBug;

@@ -1,6 +1,6 @@
 /**
- * Periodic log shipping. A learner with a `shipEvery` interval gets the committed entries at each multiple of it on the
- * leader's clock, and only heartbeats in between. Voters, and learners about to be promoted, get every entry at once.
+ * Periodic log shipping: a learner gets committed entries in batches, at multiples of `shipEvery` on the leader's
+ * clock. Voters, and learners about to be promoted, get each entry immediately.
  */
 import type { ReplicaId } from '../../model.ts';
 import { sendAppend } from './replicate.ts';

@@ -81,7 +81,7 @@ export function compact(state: RaftState, context: RaftContext): void {
   persistSnapshot(state, context, snapshot, false);
 }
 
-/** Sends a snapshot without awaiting a reply. If it is lost, the follower rejects the next append and it is resent. */
+/** Sends a snapshot without awaiting a reply. A lost snapshot is resent when the follower rejects the next append. */
 export function sendSnapshot(
   state: RaftState,
   lead: LeaderState,
@@ -112,7 +112,7 @@ export const snapshotMessage = (
   serves: 0,
 });
 
-/** InstallSnapshot (Figure 13). A log that already has the snapshot's last entry is kept. */
+/** Handles InstallSnapshot (Figure 13). Keeps the existing log if it contains the snapshot's last entry. */
 export function onInstallSnapshot(
   state: RaftState,
   context: RaftContext,
@@ -137,8 +137,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Explicitly refuse a snapshot from an old term. Otherwise a re-elected sender could mistake this reply for
-    // success.
+    // Refuse a snapshot from an old term explicitly. Otherwise a sender that has since been re-elected would see its
+    // own term in the reply and take it for success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

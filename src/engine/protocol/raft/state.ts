@@ -71,7 +71,7 @@ export interface PendingRead {
 /** The leader's volatile state (Figure 2), plus its pending client requests. */
 export interface LeaderState {
   readonly kind: 'leader';
-  /** Indexed by replica. The leader's own entry tracks what its disk has synced. */
+  /** Replication progress by replica. For the leader itself, it tracks how much of the log is synced to disk. */
   readonly progress: ReplicationProgress[];
   round: Round;
   /** The newest heartbeat round acknowledged by a majority. */
@@ -167,7 +167,7 @@ export interface Extension {
   end(state: RaftState, context: RaftContext): void;
   /** Handles the message kinds that only the extension sends. */
   deliver(state: RaftState, context: RaftContext, from: ReplicaId, message: RaftMessage): void;
-  /** Called when the log changed from index `from` on, which may change the configuration. */
+  /** Called after the log changes at or after index `from`, since the cluster configuration may have changed. */
   stored(state: RaftState, from: number): void;
   /** Called when a follower needs entries that the leader has compacted. */
   sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
@@ -221,7 +221,7 @@ export const nextOrder = ({ configuration, wanted }: RaftState): number =>
 export const writtenVote = ({ votedFor }: RaftState, { bug }: RaftConfig): ReplicaId | null =>
   bug === 'vote-not-persisted' ? null : votedFor;
 
-/** Persists currentTerm and votedFor. Later messages wait for the disk (§5.1). */
+/** Persists currentTerm and votedFor. Messages sent after this are held until the write is on disk (§5.1). */
 export function persistVote(state: RaftState, { config, out }: RaftContext): void {
   out.persist({ kind: 'vote', term: state.term, votedFor: writtenVote(state, config) });
 }

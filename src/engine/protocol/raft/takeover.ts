@@ -1,6 +1,6 @@
 /**
- * Forced takeover (not part of Raft), like etcd's `--force-new-cluster`: one replica commits its whole log and names
- * new voters, starting a new epoch. Replicas roll back writes that this epoch lacks.
+ * Forced takeover (not part of Raft), like etcd's `--force-new-cluster`. One replica commits its whole log and names
+ * new voters, which starts a new epoch. The others roll back writes not in that log.
  */
 import type { Branches, Input, Out, ReplicaId } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
@@ -45,7 +45,7 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
   loseLeader(state, context);
 }
 
-/** How many epochs each takeover reserves. The leader uses one each time it forces a change of voters. */
+/** Each takeover reserves this many epoch numbers for the forced membership changes that may follow it. */
 const CONTINUATIONS = 2 ** 20;
 
 /**
@@ -59,8 +59,8 @@ function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: T
 }
 
 /**
- * Forces this replica to become leader after `delay`. If it already leads and `delay` is 0, it does not step down
- * first.
+ * Forces this replica to become leader after `delay`. If it is already the leader, it steps down first, unless `delay`
+ * is 0.
  */
 export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
   const { members, delay, order = nextOrder(state) } = takeover;
@@ -82,8 +82,7 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` replaces the state machine, so restore the original afterwards. Its list of the keys changed in this step
-  // is still needed.
+  // `install` replaces the state machine. Put the original back, because it records which keys changed in this step.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
@@ -136,8 +135,8 @@ function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
 }
 
 /**
- * Handles messages from other epochs; each forced takeover starts a new epoch. Returns false if ordinary Raft should
- * process the message.
+ * Intercepts a message from another epoch (each forced takeover starts a new one). Returns true if the message was
+ * consumed, false if ordinary Raft should process it.
  */
 export function crossesEpochs(
   state: RaftState,
@@ -152,8 +151,8 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // Return true to hide an invitation (a snapshot that announces a takeover epoch) from Raft. Raft would treat its
-    // sender as the leader, which may be wrong.
+    // Do not pass a snapshot that announces a takeover (`invitation`) on to Raft, which would assume that its sender is
+    // the leader.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;

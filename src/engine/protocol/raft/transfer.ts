@@ -1,6 +1,6 @@
 /**
  * Leadership transfer (dissertation 3.10). The leader stops accepting requests, brings the target up to date and sends
- * TimeoutNow. It steps down at once, since the election ignores its lease.
+ * TimeoutNow. It then steps down at once, because voters will ignore its lease.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
@@ -36,7 +36,7 @@ export function abortTransfer(state: RaftState, lead: LeaderState, context: Raft
   const { to } = lead.transfer;
   lead.transfer = null;
   context.out.note({ kind: 'transfer', step: 'aborted', to });
-  // Serve the requests queued during the transfer. `learnLeader` does so only if `leader` changes, so clear it.
+  // Serve the requests queued during the transfer. Clear `leader` first, or `learnLeader` would do nothing.
   state.leader = null;
   learnLeader(state, context, state.self);
 }
@@ -81,7 +81,7 @@ export function advanceTransfer(state: RaftState, context: RaftContext): void {
 export const isDraining = ({ role }: RaftState): boolean =>
   role.kind === 'leader' && role.transfer?.phase === 'draining';
 
-/** Holds a client's request for the next leader. Waits long enough for the transfer and one election. */
+/** Holds a client's request for the next leader, long enough to cover the leadership transfer and one election. */
 export function holdForSuccessor(
   { held }: RaftState,
   { config, now, out }: RaftContext,
@@ -92,8 +92,8 @@ export function holdForSuccessor(
 }
 
 /**
- * Called during a leadership transfer. Marks the requests forwarded to the old leader, so that this replica keeps
- * waiting for them after the leader changes. The old leader will answer or return each one.
+ * Keeps this replica's forwarded requests pending during a leadership transfer, because the old leader will still
+ * answer each one or send it back.
  */
 export function keepForwarded({ forwarded }: RaftState): void {
   for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });

@@ -91,7 +91,7 @@ export function serves(message: RaftMessage): OperationId {
   }
 }
 
-/** The fields to hash into the run's trace, as a fast path for common messages; null for the others. */
+/** Fast path for trace hashing: returns the fields to hash for AppendEntries and its reply, otherwise null. */
 export function numbers(message: RaftMessage): readonly number[] | null {
   if (message.kind === 'append-entries') {
     const { term, prevLogIndex, prevLogTerm, leaderCommit, round } = message;

@@ -1,4 +1,4 @@
-/** A state machine for data types that store each operation's result, so retries need no client session. */
+/** A state machine without client sessions, for data types that detect retries by storing each operation's result. */
 import type { KindOf } from '../../datatypes/record.ts';
 import type { Change, Key, Reply, Request } from '../../model.ts';
 import type { StateMachine } from './types.ts';
@@ -16,8 +16,8 @@ export interface Pending extends Reply {
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
 /**
- * Looks up the outcome of operation `id` in the state that `reply` carries, and returns `reply` with that outcome. Null
- * if no outcome is recorded yet.
+ * Looks up the outcome of operation `id` in the stored value that `reply` carries, and returns `reply` with that
+ * outcome. Null if none is recorded yet.
  */
 export function recordedReply(
   kindOf: KindOf,

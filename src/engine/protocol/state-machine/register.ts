@@ -57,12 +57,12 @@ function outcomeOf(
   return content;
 }
 
-/** Upper bound on Raft terms. `writerOf` spaces its ids this far apart, so that adding a term keeps them unique. */
+/** An upper bound on Raft terms. `writerOf` leaves room for this many ids, one per term. */
 const TERMS = 2 ** 16;
 
 /**
- * The base author id for CRDT changes made through a Raft log started at `since`. Each leader adds its term to this id.
- * It never equals a real replica id, as those are below `copies`.
+ * Base author id for CRDT changes in a Raft log that started at `since`; each leader adds its term. Ids start at the
+ * replica count (`copies`), so they never collide with replica ids.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
@@ -106,7 +106,7 @@ const RECENT = 128;
 const isSame = (a: Value, b: Value): boolean =>
   a === b || (a.id === b.id && a.data === b.data && a.is === b.is && a.mark === b.mark);
 
-/** An `apply` that caches recent results, since all replicas apply the same entry to the same value at similar times. */
+/** Returns an `apply` function that caches recent results, because every replica soon repeats the same computation. */
 function cachedApply(
   kindOf: KindOf,
   writer: ReplicaId,
@@ -145,8 +145,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // Calls between services arrive out of order, so Raft's client sessions cannot deduplicate them. The data type does
-    // that instead.
+    // The data type itself deduplicates calls from other services. Raft's client sessions cannot, because these calls
+    // arrive out of order.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

@@ -16,7 +16,7 @@ interface Equivocation {
 }
 
 /**
- * A Byzantine strategy: propose a different block to each half of the replicas, and answer every vote with an identical
+ * A Byzantine strategy: propose a different block to each half of the replicas, and answer each vote with a matching
  * vote. At every third height, one of the two blocks also repeats old requests.
  */
 const split: Equivocation = {
@@ -106,7 +106,7 @@ export function sendConflicting(state: TendermintState, message: Signed, out: Te
   if (sent.size > 1) out.note({ kind: 'block-equivocated', height, round });
 }
 
-/** Sends a Byzantine replica's forged votes in reply to the votes cast by `from`. */
+/** A Byzantine replica answers the votes of the honest replica `from` with forged votes. */
 export function answerVotes(
   state: TendermintState,
   from: ReplicaId,

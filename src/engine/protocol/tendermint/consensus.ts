@@ -63,7 +63,10 @@ export function schedule(state: TendermintState, timer: TendermintTimer, out: Te
   return true;
 }
 
-/** Cancels the round's timeouts, so that their handlers need no staleness check (Algorithm 1, lines 58, 62, 66). */
+/**
+ * Cancels the round's timeouts, so their handlers need not check that it is still current (Algorithm 1, lines 58, 62,
+ * 66).
+ */
 function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
   for (const timer of state.scheduled) out.cancelTimer(timer);
   state.scheduled = [];
@@ -194,7 +197,7 @@ const uponPrecommitsForBlock: Rule = (state, out) => {
   return true;
 };
 
-/** Skips to a later round once f + 1 replicas, so at least one correct one, are in it (Algorithm 1, lines 55-56). */
+/** Skips to a later round once f + 1 replicas are in it, as at least one is correct (Algorithm 1, lines 55-56). */
 const uponLaterRound: Rule = (state, out) => {
   const f = toleratedOf(state.config.replicas.length);
   const later = state.log.findLast(
@@ -204,8 +207,8 @@ const uponLaterRound: Rule = (state, out) => {
 };
 
 /**
- * The paper allows any order. The rules that start timeouts come last, so that no timeout is started for a phase that
- * can already finish.
+ * The Tendermint paper lets the rules fire in any order. Those that start timeouts come last, so that no timeout is
+ * started for a phase that can already finish.
  */
 const RULES: readonly Rule[] = [
   uponPrecommitsForBlock,
@@ -220,8 +223,8 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Keeps only what peers need to catch up: the current and adjacent rounds, the valid block's round, and each sender's
- * latest round. Dropping old precommits is safe, because a decided block stays locked.
+ * Drops logged messages that peers do not need to catch up. Losing old precommits is safe: validators stay locked on a
+ * decided block.
  */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
@@ -249,7 +252,10 @@ export function onTimeout(
   if (timer === 'precommit') startRound(state, state.round + 1, out);
 }
 
-/** Stores a message for the current block height or round 0 of the next. Ignores duplicates and invalid proposals. */
+/**
+ * Stores a message if it is for the current block height, or for round 0 of the next height. Ignores duplicates and
+ * invalid proposals.
+ */
 export function logMessage(state: TendermintState, message: Signed): void {
   const { kind, by, height, round } = message;
   const ahead = height - heightOf(state);

@@ -28,7 +28,10 @@ export type Signed = BlockProposal | Vote;
 export type TendermintMessage =
   | Transaction
   | Signed
-  /** Gossip: the sender's messages for its current height, and its own clients' requests. */
+  /**
+   * Periodic gossip: the consensus messages that the sender holds for its current height, and its own clients'
+   * requests.
+   */
   | {
       readonly kind: 'gossip';
       readonly height: number;

@@ -69,7 +69,7 @@ export interface TendermintState extends Consensus, Applied {
   pending: readonly Signed[];
   /** Messages for the first round of the next block height, sent by replicas that decided the current block sooner. */
   early: readonly Signed[];
-  /** The timeouts already scheduled this round, so each is set once (the paper's "for the first time"). */
+  /** The timeouts already scheduled in this round. The paper's "for the first time" rules set each only once. */
   scheduled: readonly TendermintTimer[];
   /**
    * The replicas heard from in the current and in the previous heartbeat interval. Used only by the injected bug
@@ -155,7 +155,7 @@ export const votesFor = (
   value: BlockId | null,
 ): Signed[] => log.filter((one) => one.round === round && one.kind === kind && one.value === value);
 
-/** The number of replicas that sent any message in `round` or, if `kind` is given, that kind of vote. */
+/** Counts the replicas that sent a message in `round`. If `kind` is given, only votes of that kind count. */
 export function sendersIn({ log }: TendermintState, round: number, kind?: Vote['kind']): number {
   const senders = new Set<ReplicaId>();
   for (const one of log)

@@ -111,7 +111,7 @@ export const india: Scenario = {
       switchable: true,
       hosts: INDIA_HOSTS,
       initial: { wallet: 600 },
-      // The election timeout exceeds the 320 ms or so by which rerouting around a cut link delays a heartbeat.
+      // Rerouting around a cut link delays a heartbeat by about 320 ms, so the election timeout must be longer.
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800) },
       dynamo: { perRegion: 3 },
     },

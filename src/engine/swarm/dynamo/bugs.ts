@@ -19,7 +19,7 @@ const dynamo = (name: DynamoBug, promise: string, aim: BugProfileOverrides = {})
   },
 });
 
-/** Preconditions for fresh quorum reads: overlapping quorums, equal clocks and no retries. */
+/** Preconditions for quorum reads to be fresh: overlapping quorums, no clock skew and no retries. */
 const QUORUMS = {
   service: { read: 'QUORUM', write: 'QUORUM', quorum: 'strict' },
   weather: { skew: 0 },
@@ -151,7 +151,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,
-    // This bug omits the proposer's id from clock-based Paxos ballots. Clock skew makes some ballots collide.
+    // With this bug, a Paxos ballot is just a clock time with no proposer id. Add clock skew to make ballots collide.
     weather: { ...CALM, skew: 10 },
   }),
   dynamo('accepted-value-ignored', 'serial-is-linearizable', SERIAL),

@@ -127,7 +127,7 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
         if (compareStamps(date, newest.get(before.key) ?? FIRST_STAMP) > 0)
           newest.set(before.key, date);
       }
-      // Retries can give the version that was read several timestamps. Use the newest, to avoid a false violation.
+      // A retried write can have several timestamps. Use the newest, to avoid a false violation.
       const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
       return compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) >= 0;
     });
@@ -221,8 +221,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: neverWentBack,
   }),
   safety('changes-replace-what-they-saw', {
-    // This holds even under clock skew, since the coordinator timestamps each write later than the version that it
-    // read.
+    // Clock skew is allowed, because the coordinator timestamps each write later than the version that it read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
@@ -243,7 +242,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Retries are deduplicated only under Paxos, or if they always reach the same coordinator and no host crashes.
+    // Retries are deduplicated in only two cases: under Paxos, or with a fixed coordinator and no crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

@@ -38,7 +38,10 @@ export function observeNakamoto(
   };
 }
 
-/** Chains may differ in this many newest blocks. Without faults, a deeper fork has a chance below one in a million. */
+/**
+ * How many of the newest blocks may differ between chains. Without faults, the odds of a deeper fork are under one in a
+ * million.
+ */
 const UNSETTLED = 8;
 
 const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {

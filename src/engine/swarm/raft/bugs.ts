@@ -75,7 +75,7 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
   raft('truncate-always', 'leader-completeness', { weather: { hold: 20, delay: 20 } }),
   raft('majority-of-reachable', 'leader-completeness', { weather: { cut: 40 } }),
   raft('snapshot-without-sessions', 'exactly-once', {
-    // A snapshot per entry makes snapshot transfers common. Pauses make hosts handle messages late and out of order.
+    // Snapshot after every entry, so that snapshots are often sent. Paused hosts handle messages late and out of order.
     raft: { snapshotAfter: 1 },
     weather: { pause: 60, crash: 0, loss: 20 },
     pace: SECOND,

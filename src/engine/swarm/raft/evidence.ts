@@ -18,7 +18,10 @@ export type RaftEvidence =
       readonly right: number;
     };
 
-/** Finds evidence in the replicas' state that `property` was violated. Null if the clients' replies already show it. */
+/**
+ * Finds evidence in the replicas' state that `property` was violated. Null if the replies to clients are evidence
+ * enough.
+ */
 export function evidenceOf(seen: SwarmObservation, property: string): RaftEvidence | null {
   const { simulation, invariants } = seen;
   const { hosts } = simulation.scenario;

@@ -1,4 +1,4 @@
-/** Checks Raft's five safety properties (Figure 3) incrementally, each time a replica handles an input. */
+/** Checks the five safety properties in Figure 3 of the Raft paper, each time a replica handles an input. */
 import type { Observer, ReplicaView } from '../../kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import { cloneLog, createLog, entryAt, lastIndex, termAt } from '../../protocol/raft/log.ts';

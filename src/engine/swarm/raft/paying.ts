@@ -1,4 +1,4 @@
-/** Converts a random wallet run into one with interbank payments between two banks. */
+/** Converts a randomly generated wallet scenario into one with payments between two banks. */
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../../scenario/types.ts';
@@ -7,7 +7,7 @@ import type { Dice } from '../dice.ts';
 const BALANCE = 10_000;
 const BANKS = ['bank-red', 'bank-blue'] as const;
 const FLOWS = ['payments', 'saga', 'two-phase'] as const;
-/** Enough status polls to last until the end of the run. */
+/** The schedule for polling a payment's status. `most` allows enough polls to last the whole run. */
 const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
 /** Time allowed for payments to finish: the longest retry backoff, plus the work that follows. */
 const TO_THE_END = 80 * SECOND;

@@ -55,8 +55,8 @@ function appliedOnce(
 }
 
 /**
- * The voters in the scenario's last membership request. Null if that request may not take effect: a host was down or
- * paused when it was made, or a crash or leadership transfer followed. An older request may then win.
+ * The voters in the scenario's last membership request. Null if an older request might win instead: a host was down or
+ * paused at the time, or a crash or leadership transfer followed.
  */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();
@@ -101,7 +101,7 @@ const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
   const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
   return scenario.hosts.every(({ disk }) => disk?.kind !== 'uniform' || 6 * disk.max < deadline);
 };
-/** True unless leases are used and a clock drifts beyond their configured bound. */
+/** False if reads use leases and a host's clock drifts by more than `driftBound`. */
 const leasesHold = ({ scenario, service }: SwarmConditions): boolean => {
   const { reads, driftBound = DRIFT_BOUND } = service.settings.raft ?? {};
   const within = scenario.hosts.every(({ clockDrift = 0 }) => Math.abs(clockDrift) <= driftBound);

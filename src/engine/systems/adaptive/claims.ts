@@ -6,10 +6,7 @@ import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
 import { CLOSING, FROM_DELHI, LONG_CABLES, PEAK, REGULARS, SHOPPERS, policy } from './scenario.ts';
 
-/**
- * When faults start. This gives the adaptive policy a second of normal traffic, and falls between two of its
- * evaluations.
- */
+/** Faults start at this time: after a second of normal traffic, and between two evaluations of the adaptive policy. */
 export const FAULT = ms(1500);
 const [ONE_WAY_ENDS, HALF_MINUTE] = [ms(10_000), ms(30_000)];
 
@@ -100,8 +97,8 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 };
 
 /**
- * Returns a function that declares the expected range of a metric (a `Claim`) under the given strategy and scenario
- * variant. If `at` is given, the metric is measured at that simulated time.
+ * Returns a function that declares a metric's expected range under one preset of settings (`strategy`) and one scenario
+ * variant. `at` is the simulated time at which to measure.
  */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimsOn<typeof READINGS>({
@@ -124,13 +121,13 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // The policy keeps half of the clients at QUORUM, which gives 50 to 200 fewer stale reads than using ONE for all.
+  // The policy keeps half the clients at QUORUM, so it has 50 to 200 fewer stale reads than always using ONE.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // In 30 s, a replica changes its active rule up to 30 times, but at most 4 times if it must keep each rule for 10 s.
+  // A replica switches policy rules up to 30 times in 30 s, but at most 4 times if each rule must last 10 s.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
@@ -151,8 +148,7 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // Most seeds give one double spend. A few give none, because one payment is delayed until it sees the other, and is
-  // declined.
+  // Most seeds give one double spend. In a few, a delayed payment sees the other one and is declined.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

@@ -3,7 +3,7 @@ import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_HOSTS, india } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** Duration of each load phase. The three phases have 52, 80 and 120 clients; then the load drops back to 52. */
+/** Duration of each of the three load phases, with 52, 80 and 120 clients. The load then drops back to 52. */
 const BUSY = ms(12_000);
 export const [PEAK, CLOSING] = [2 * BUSY, 3 * BUSY];
 export const REGULARS = 52;

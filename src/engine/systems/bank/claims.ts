@@ -25,7 +25,7 @@ const switchover = (at: number, to: string): Intervention => ({
 });
 const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
 
-/** Settings for an underpowered standby. It cannot even forward requests, so all clients use the primary directly. */
+/** Settings for a standby that is too slow even to forward requests, so clients connect directly to the primary. */
 const OLD_MACHINE = [
   { path: 'hosts.hyderabad.serviceMicros', value: ms(50) },
   { path: 'clients.customer-*.host', value: 'mumbai' },

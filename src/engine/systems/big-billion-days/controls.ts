@@ -3,7 +3,7 @@ import { mustBeZero, toggle } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { MERGED_STOCK, PIECES, tapAgain } from './scenario.ts';
 
-/** The scoreboard's metrics. `price` is the assumed worth or cost in rupees of each counted case, such as an order. */
+/** The scoreboard's metrics. `price` is the assumed value or cost, in rupees, of each item counted. */
 export const SCOREBOARD_READINGS: Readings = {
   paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
   untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },

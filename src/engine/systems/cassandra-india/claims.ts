@@ -47,10 +47,7 @@ export const READINGS = {
 
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/**
- * Shorthands for the cities that can still serve their clients. `ANSWERED` gives these cities for each consistency
- * level, in the order of `PARTITIONS`.
- */
+/** Sets of cities that stay available. Each row of `ANSWERED` has one set for each of `PARTITIONS`. */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];
@@ -120,7 +117,8 @@ const PAID = { at: ms(3500) };
 export const CLAIMS = [
   ...CELLS,
 
-  // A write takes 3 ms plus the round trip to the farthest replica needed (local 2.4, Delhi 42.4, Bengaluru 52.4 ms).
+  // A write takes 3 ms plus the round trip to the farthest replica that it needs: 2.4 ms locally, 42.4 ms to Delhi,
+  // 52.4 ms to Bengaluru.
   on('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
   on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
   on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),

@@ -1,4 +1,4 @@
-/** The `india` topology as one Cassandra cluster with three replicas per city. Each strategy is a consistency level. */
+/** The `india` topology as one Cassandra cluster with three replicas per city. The user picks its consistency level. */
 import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_CUTS, INDIA_HOSTS, india } from '../../scenario/library/india.ts';
 import type { ClientSettings, NamedCut, Scenario, Setting } from '../../scenario/types.ts';

@@ -22,7 +22,7 @@ const behind = (percentile: number, filter: Filter) =>
 const asha = { client: TRACK.watcher };
 const calm = { from: ms(5000), to: CUT.at };
 const inCut = { from: CUT.at, to: HEAL.at };
-/** Selects the isolated site's requests during the partition, except its first 0.5 s (cut detection) and last 1 s. */
+/** Selects the isolated site's requests from 0.5 s after the cut (time to detect it) until 1 s before the heal. */
 const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
 const inRain = { from: ms(40_000) };
 
@@ -76,8 +76,8 @@ export const CLAIMS = [
   clock('clock-back', 'back', [100, 175]),
   clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
   clock('clock-leap', 'leap', [415, 490]),
-  // With logical clocks, a delivery rider's outdated position is shown only until the next write. So a reader sees the
-  // rider jump backwards in only about 70% of runs.
+  // With logical clocks, the rider appears to jump backwards in only about 70% of runs, because the next write often
+  // replaces the outdated position before anyone reads it.
   logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
   logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
   sequence('sequence-back', 'all-back', 0, soonAfter),
@@ -87,11 +87,12 @@ export const CLAIMS = [
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // Clock skew freezes the rider's displayed position for 60 or 65 s. The range allows for reads being 3 s apart.
+  // A 60 s clock skew freezes the rider's displayed position for 60 or 65 s. The expected range is wider because reads
+  // are 3 s apart.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),
   rain('rain-worst', 'rain-worst', [0, 165]),
-  // Writing every 20 s instead of every 5 s, 25 riders send 75 positions a minute instead of 300.
+  // The 25 riders each send a position every 20 s instead of every 5 s: 75 writes a minute instead of 300.
   rain('rain-writes', 'rain-writes', 75),
 ];

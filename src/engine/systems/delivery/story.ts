@@ -21,7 +21,7 @@ const partition = (id: string, first: Action[]): Try => ({
   ],
 });
 
-/** Builds a demo of clock skew during a partition, with the same faults and times as the `partition` variant. */
+/** Builds a demo of clock skew during a partition. It replays the faults of the scenario variant `partition`. */
 function skewedClock(id: string, first: Action[]): Try {
   const from = CUT.at - ms(4000);
   const after = ({ at }: { readonly at: number }): number => (at - from) / 1000;

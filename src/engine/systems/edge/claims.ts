@@ -120,8 +120,8 @@ const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
 /**
- * The expected share of reads that a cut-off replica answers, per run and on average. With a 5 s staleness limit, it
- * answers for about 4 s of the 38.7 s measured.
+ * The expected share of reads that a cut-off replica answers: a range for one run, and one for the mean. With a 5 s
+ * staleness limit, the replica answers for about 4 s of the 38.7 s measured.
  */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 

@@ -24,8 +24,8 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // `price` is the assumed cost per item in rupees: a cancelled order (`oversold`) or a lost 5% margin
-  // (`sales-missed`).
+  // `price` is the assumed loss per item, in rupees. An oversold item costs a cancelled order, and a missed sale costs
+  // the 5% margin.
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],
@@ -123,7 +123,7 @@ export const CLAIMS: Claim[] = [
   ...about(
     'crash',
     null,
-    // Confirm that the crash really leaves stock reserved by an unfinished saga, before checking its release.
+    // First confirm that the crash leaves some stock reserved by an unfinished saga.
     ['held', [1, 4], { at: CRASH + 14 * SECOND }],
     ['held', 0, AFTER_RESTART],
     ['paid-without-order', 0, AFTER_RESTART],

@@ -15,8 +15,8 @@ export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
 /**
- * The service and key that hold the stock of phones. The checkout keys also start with `stock:`, so that the UI shows
- * the buyers next to the stock.
+ * The service and key that hold the stock of phones. The keys that buyers use at checkout share the prefix `stock:`, so
+ * that the UI shows the buyers next to the stock.
  */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };
@@ -24,8 +24,8 @@ const ONLINE = 'stock:';
 const ON_DELIVERY = 'stock:cash-';
 
 /**
- * The saga for a cash-on-delivery order, which has no payment step. In a stage that has no timeout, a call is retried
- * after 1, 2, 4 and 8 s.
+ * The saga for a cash-on-delivery order, which has no payment step. Calls use the default retry delays of 1, 2, 4 and 8
+ * s.
  */
 const CASH = {
   request: 'pay',
@@ -127,7 +127,7 @@ const keysAt = (city: string): string[] =>
     ({ key, workload }) => key ?? workload!.keys[0]!,
   );
 
-/** Initial balances. Meera and three other buyers per city have no money, so they cannot buy the item on sale. */
+/** Initial balances. The client Meera has no money, and neither do three background buyers in each city. */
 const BALANCES = CITIES.flatMap((city) =>
   keysAt(city)
     .filter((key) => !key.startsWith(ON_DELIVERY))

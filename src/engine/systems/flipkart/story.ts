@@ -19,7 +19,7 @@ const sale = (id: string, ...first: TryStep[]) => ({
     step(1000, buys('ravi'), `try.${id}.1`),
     step(5000, { kind: 'speed', factor: 3 }),
     step(31_000, repair, `try.${id}.2`),
-    // The demo's last step comes at 35 s, late enough for the saga's compensating call to make its last retry.
+    // End the demo at 35 s, which leaves time for the last retry of the saga's compensating call.
     step(35_000),
   ],
 });

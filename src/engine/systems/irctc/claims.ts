@@ -63,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // Without a partition, all 240 clients get a reply, so every booked berth is confirmed to its buyer.
+    // Without a partition, all 240 clients get a reply, so nobody books a berth without being told.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];

@@ -46,7 +46,7 @@ const person = (id: string, site: string): ClientSettings => ({
   deadline: ms(1900),
 });
 
-/** A workload in which each client sends exactly one request: the gap between requests (`RUSH`) is the whole period. */
+/** Each client sends exactly one request, because the gap between requests is as long as the workload lasts. */
 const ONE_TAP = {
   kind: 'open-loop' as const,
   start: TEN_O_CLOCK,

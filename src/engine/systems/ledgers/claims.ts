@@ -28,7 +28,7 @@ const answered = (filter: Filter = {}): Reading => ({
   ],
 });
 const count = (reading: Reading) => ({ ...reading, unit: 'count' }) as const;
-/** A metric that is 1 if `reading` is above 0, else 0. Its mean is the share of runs with a non-zero count. */
+/** Turns a count metric into 1 if it is above 0, else 0. The mean is then the share of runs with a non-zero count. */
 const ifAny = (reading: Reading) => ({ op: 'min', of: [1, reading], unit: 'share' }) as const;
 
 const undone = { measure: 'lostWrites', cause: 'rollback' } as const;

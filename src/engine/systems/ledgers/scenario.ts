@@ -1,4 +1,4 @@
-/** Shared wallets on seven hosts in three cities. Each strategy is a different protocol for ordering payments. */
+/** Compares three protocols for ordering payments, using shared wallets on seven hosts in three cities. */
 import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';

@@ -60,6 +60,7 @@ export const CLAIMS = [
   // Each city sells the full stock of seats to its own buyers, so the merged counter goes negative.
   merged('seats-left', 'seats-left', SEATS - ALL * SEATS),
   escrow('seats-shared-sold', 'seats-sold', SEATS),
-  // With escrow, each city can sell only its own share, so buyers in a single city get just that many seats.
+  // With escrow, each city sells only its own share of the seats. If all buyers are in one city, only that share is
+  // sold.
   oneCity('seats-one-city', 'seats-sold', SEATS / ALL),
 ];

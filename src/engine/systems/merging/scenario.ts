@@ -54,7 +54,7 @@ const crowd = (name: string, of: string, workload: Workload): ClientSettings[] =
       service: of,
       host: `${city}-1`,
       access: { kind: 'constant', micros: ms(1) },
-      // Shorter than the smallest gap between requests, so each client has at most one pending operation.
+      // The deadline is below the smallest gap between requests, so a client has at most one pending operation.
       deadline: ms(250),
       workload,
     })),

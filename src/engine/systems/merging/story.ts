@@ -5,7 +5,7 @@ import { step } from '../story.ts';
 import type { Action, Ending, SystemStory } from '../story.ts';
 import { APART, CITIES, CUT, LIKED_UNTIL, SEATS } from './scenario.ts';
 
-/** The shopping item that the demo uses. No background client touches it, so only the demo affects it. */
+/** The shopping item that the demo uses. Background clients never change this item. */
 const ITEM = 'candles';
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
@@ -47,13 +47,13 @@ const buys = (client: string): Action => ({
   act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount: 1 } },
 });
 
-/** How long the demos' partition lasts, in ms: long enough for the replicas' like counters to differ by hundreds. */
+/** How long the demos' partition lasts, in ms: long enough for the replicas' counts of "likes" to differ by hundreds. */
 const ALONE = 6000;
 /** Several demos start here: 1.5 s before the partition, and before the scripted edits to the list and document. */
 const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);
-/** The "likes" demos start 5 s before clients stop sending likes, so the total is final once the replicas merge. */
+/** Start time of demos that show the final like count after a merge: 5 s before clients stop sending likes. */
 const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
 
 const LIKES = {

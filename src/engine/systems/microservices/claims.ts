@@ -50,7 +50,7 @@ export const VARIANTS: Record<string, Variant> = {
   'orders-off': off('orders', 20, 25),
   'pay-off': off('pay', 35, 45),
   'slow-points': { timeline: [{ ...slow('points', 600), at: 2 * SECOND }] },
-  // Use datagrams, so that a refund sent after the congestion overtakes a charge sent during it.
+  // Datagrams can be reordered, so a refund sent after the congestion overtakes a charge sent during it.
   'pay-congested': {
     settings: [{ path: 'transport', value: 'datagram' }],
     timeline: [
@@ -85,10 +85,10 @@ export const CLAIMS: Claim[] = [
     ['unpaid-lunch', 0],
     ['extra-points', 0],
   ),
-  // Without faults, the two unsafe strategies (`dual-write` and `charge-first`) harm no customer.
+  // Without faults, even the two unsafe designs (`dual-write` and `charge-first`) harm no customer.
   ...about(null, 'dual-write', ...NO_VICTIM),
   ...about(null, 'charge-first', ...NO_VICTIM),
-  // `dual-write` charges for orders that the cut-off kitchen never cooks: about 10 orders/s x 5 s of partition.
+  // With `dual-write`, about 50 paid orders are never cooked: 10 orders/s for the 5 s the kitchen is cut off.
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
   // The kitchen gets the queued orders within 1.3 s of the heal: rerouting takes 0.2 s, and the outbox retries after 1
   // s.

@@ -1,6 +1,6 @@
 /**
- * A lunch order handled by five microservices, one host each. Each strategy injects one bug into the calls between
- * them.
+ * A lunch order handled by five microservices, one host each. Each settings preset in `strategies` injects one bug into
+ * the calls between the services.
  */
 import type { FlowTable } from '../../datatypes/flow/table.ts';
 import { SECOND } from '../../model.ts';
@@ -9,11 +9,11 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/** Every service uses this key prefix, so that the UI treats each key as an account in the `pay` service. */
+/** The prefix of all services' keys. It names the `pay` service, so the UI treats each key as an account there. */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 
-/** The backoff is longer than the timeout, so the call is sent only once. */
+/** Never retries: the call times out before the first retry is due. */
 const ONCE = { timeout: SECOND, backoff: [60 * SECOND] };
 
 const cooking = {
@@ -58,7 +58,7 @@ const ORDER: FlowTable = {
     cancelling: { call: ['cancel'], onOk: 'cancelled' },
     served: { reply: 'ok' },
     cancelled: { reply: 'returned' },
-    // The stages below are reached only under the deliberately faulty strategies.
+    // The stages below are reached only when a bug is injected (see `strategies`).
     unconfirmed: { reply: 'ok' },
     'charging-first': { ...charging, onOk: 'saving-last' },
     'saving-last': {

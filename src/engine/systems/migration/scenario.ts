@@ -4,7 +4,7 @@ import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** The service being migrated. The dual-write strategy uses the services `app`, `old` and `new` instead. */
+/** The service being migrated. Migration by dual writes uses the services `app`, `old` and `new` instead. */
 export const SERVICE = 'wallets';
 const OLD = ['mumbai'];
 const NEW = ['hyderabad', 'chennai', 'bengaluru'];
@@ -53,7 +53,7 @@ const DUAL_WRITE: FlowTable = {
     'to-new': {
       call: ['new'],
       reply: 'ok',
-      // The 60 s wait before a retry is longer than the 1 s timeout, so the call is never retried.
+      // Disables retries: the call times out long before the backoff ends.
       timeout: SECOND,
       backoff: [60 * SECOND],
       onOk: 'in-both',
@@ -70,11 +70,11 @@ const service = SERVICE;
 const OPEN = MOVE + COPY;
 const TO_NEW = { host: 'hyderabad', hosts: NEW };
 
-/** Each strategy's timeline: the migration, and then its rollback. */
+/** The timeline for each way to migrate: first the migration, then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // A takeover delayed by `COPY` models the downtime: the old host (Mumbai) refuses all requests while the data is
-    // copied. Mumbai then sends a snapshot to the new hosts.
+    // The old host (Mumbai) refuses all requests while the data is copied, then sends a snapshot to the new hosts. This
+    // downtime is modelled as a takeover with a delay of `COPY`.
     { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
     { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },
@@ -132,8 +132,8 @@ export const migration: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // `old`, `new` and `app` serve only the dual-write strategy. They are listed first because the UI shows each host's
-    // first service.
+    // `old`, `new` and `app` are used only when migrating by dual writes. They come first because the UI shows the
+    // first service on each host.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
     app: {

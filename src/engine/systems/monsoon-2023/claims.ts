@@ -39,7 +39,8 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // Payments stay in CP mode, so the cut-off Andheri client is refused for 75 of 178 s: about 58% availability.
+    // Payments stay in CP mode, so the cut-off Andheri client is refused for 75 s of the 178 s run. Its availability is
+    // about 58%.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];
@@ -56,12 +57,11 @@ export const CLAIMS = [
   // Without a mode switch, clients at the cut-off Andheri site are refused for 75 s of 178 s: about 58% availability.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // The `stay` strategy remains in AP mode longer, so the cut-off site's requests are refused for only 10 s of the 178
-  // s run.
+  // The `stay` preset remains in AP mode longer, so the cut-off site is refused for only 10 s of the 178 s run.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // No claim about violations: under `forward` the greatest value wins a conflict, and such keys are not checked for
-  // linearizability.
+  // Violations are not counted for the `forward` strategy. It resolves conflicts by keeping the greatest value, and
+  // such keys are not checked for linearizability.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

@@ -53,8 +53,8 @@ const person = (
 });
 
 /**
- * The orders that clients at site index `place` access. Three sites share each order: those of its customer, kitchen
- * and rider.
+ * The orders used by the clients at site `PLACES[place]`. Each order is shared by three sites: the customer's, the
+ * kitchen's and the rider's.
  */
 const ordersAt = (place: number): string[] =>
   ORDERS.filter((_, order) => (order + PLACES.length - place) % PLACES.length < 3);

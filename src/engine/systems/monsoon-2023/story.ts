@@ -28,7 +28,7 @@ const takeBack = (...ids: string[]): Action => ({
   settings: ids.map((id) => ({ path: `timeline.${id}.off`, value: true })),
 });
 
-/** Builds a demo of the monsoon scenario. It runs until 12:30 in fictional time, an hour after the links are repaired. */
+/** Builds a demo of the monsoon scenario. It ends at 12:30 on the story's clock, an hour after the repair. */
 const night = (id: string, first: Action[], captions: readonly [number, string][]) => ({
   id,
   ...NIGHT,

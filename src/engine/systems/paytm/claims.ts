@@ -58,8 +58,7 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // Rupees acknowledged but not debited (`covered`), less the discrepancies that reconciliation found. 0 means that
-  // every rupee is explained.
+  // Acknowledged rupees that were neither debited (`covered`) nor reported as a discrepancy by reconciliation.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -94,11 +93,11 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Overdrafts are rare. Only 20 wallets are used on both sides of the partition, and their average spend (Rs 360) is
-  // below their balance (Rs 380).
+  // Overdrafts are rare. Only 20 wallets are used on both sides of the partition, and on average each spends Rs 360 of
+  // its Rs 380.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // Each wallet is used in only two cities, and each city may spend Rs 300 during the partition. So no overdraft
-  // exceeds Rs 300.
+  // No overdraft exceeds Rs 300. A wallet is used in only two cities, neither can overdraw it alone, and each may spend
+  // at most Rs 300 during the partition.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
   // Last-write-wins discards the payments that one side made during the partition. That is about 20 shared wallets with
@@ -106,8 +105,8 @@ export const CLAIMS = [
   lastWriteWins('lww-rupees', 'crowd-lost-rupees', [2500, 4800]),
   lastWriteWins('lww-forgotten', 'crowd-lost-payments', [45, 75]),
   escrow('share-below-zero', 'overdrafts', 0),
-  // Many payments are refused during the partition. Under escrow, each city may spend only its fifth of a wallet's Rs
-  // 380, and those Rs 76 usually cover just one payment of about Rs 60.
+  // Escrow refuses many payments during the partition. Each city may spend only Rs 76, a fifth of a Rs 380 wallet,
+  // which usually covers just one payment of about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
   // With escrow, most refusals happen because the city has spent its share of the wallet, not because the wallet lacks
   // the money.
@@ -122,7 +121,7 @@ export const CLAIMS = [
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),
   merged('neft-paid-in-cut', 'orders-posted', 0, { at: CUT.to }),
-  // Bank transfers settle in batches. The first one after the heal runs at 60 s, so all are posted by 62 s.
+  // Bank transfers settle in batches. The first batch after the heal runs at 60 s and is done by 62 s.
   merged('neft-paid-after', 'orders-posted', 1, { at: ms(62_000) }),
   // Replicas converge within 1 s, because hinted handoff starts as soon as a replica is reachable again.
   merged('all-agree', 'convergence', [0, 1000]),

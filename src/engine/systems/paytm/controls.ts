@@ -6,8 +6,8 @@ import { ACCOUNT, CARD, WALLET } from './scenario.ts';
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
 /**
- * Builds the metrics that compare the payments approved for clients with the amounts actually debited. `service` is the
- * service that holds the accounts, and `asked` is the one that clients send payments to.
+ * Builds metrics that compare approved payments with actual debits. Clients send payments to the service `asked`; the
+ * accounts are held by `service`.
  */
 function reconciliationOf(service: string, asked: string): Readings {
   const payments = { service: asked, operation: 'write' } as const;

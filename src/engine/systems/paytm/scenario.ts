@@ -75,7 +75,7 @@ const person = (id: string, way: Way, city: string): ClientSettings => ({
   service: doorOf(way, city),
   host: city,
   access: { kind: 'uniform', min: ms(1), max: ms(2) },
-  // Card clients get a longer deadline, because the terminal itself waits 2 s for the issuer.
+  // Card payments get a longer deadline, because the card terminal itself waits 2 s for the issuing bank.
   deadline: way === 'cards' ? 5 * SECOND : 2 * SECOND,
 });
 

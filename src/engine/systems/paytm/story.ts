@@ -39,7 +39,7 @@ export const STORY_READINGS: Readings = {
 
 const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
-/** A demo step that sets real-time playback. The automatic speed would slow down at every retried request. */
+/** A demo step that fixes playback at real time. Otherwise playback would slow down for every retry. */
 const realTime = step(0, { kind: 'speed', factor: 1 });
 const repair = { kind: 'repair' } as const;
 
@@ -139,7 +139,7 @@ export const STORY: SystemStory = {
         step(0, { kind: 'speed', factor: 4 }),
         cut,
         step((CUT.to - CUT.from) / 1000, repair, 'try.crowd.1'),
-        // Keep playing until the batch of bank transfers at 60 s has run, which settles the last of them.
+        // Keep playing past 60 s, when a batch settles the remaining bank transfers.
         step(36_000),
       ],
       endings: WALLET_ENDINGS,

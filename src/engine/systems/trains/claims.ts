@@ -11,8 +11,8 @@ const north = { ...inCut, site: NORTH };
 const south = { ...inCut, site: ['churchgate', 'mumbai-central', 'dadar'] };
 const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
 /**
- * The northern stations' reads during the partition, except in its first 500 ms, which are allowed for failure
- * detection or an election.
+ * Selects reads at the northern stations during the partition. Skips the first 500 ms, to allow for failure detection
+ * or an election.
  */
 const noticed = { ...north, from: CUT.from + ms(500) };
 /**

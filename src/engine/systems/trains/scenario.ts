@@ -1,6 +1,6 @@
 /**
- * A scenario with five railway display boards in Mumbai, each with one replica. They are linked in a chain, so that any
- * cut is a partition. A link takes 8 ms, and the 32 ms from end to end is within the 15 to 40 ms assumed across Mumbai.
+ * Five railway display boards in Mumbai, each with one replica. They form a chain, so any cut is a partition. Links
+ * take 8 ms each, to fit the 15 to 40 ms assumed for crossing Mumbai.
  */
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';
@@ -27,7 +27,7 @@ const at = (station: string, id: string, more: Partial<ClientSettings>): ClientS
   ...more,
 });
 
-/** The client through which the user announces trains by hand. Automatic announcements come from a different client. */
+/** The client that sends the user's own train announcements. Another client sends the automatic ones. */
 export const announcer = at('mumbai-central', 'announcer', { key: 'expected' });
 
 const PASSENGERS = 4;
@@ -48,7 +48,7 @@ const passengers = HOSTS.flatMap((station) =>
   ),
 );
 
-/** A workload that overwrites the number of minutes until the next fast train. */
+/** A workload of announcements. Each is a blind write of the minutes until the next fast train. */
 const announces: Workload = {
   kind: 'open-loop',
   keys: ['expected'],

@@ -53,7 +53,8 @@ export const CLAIMS = [
   // A timed-out payment still completes later if the unreachable bank is the payee's, which is about half of the time.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // The last payment resolves about 20 s after the heal: a retry fails just before it, and the backoff is 20 s.
+  // The last payment resolves about 20 s after the heal, because a retry fails just before the heal and then backs off
+  // for 20 s.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
   // No money is created, even during the partition: an amount debited but not yet credited counts as in transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),

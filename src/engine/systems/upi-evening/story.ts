@@ -9,7 +9,8 @@ import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
 /**
- * Selects payments that involve no cut-off bank, starting at the coordinator's first timeout (6 s into the partition).
+ * Selects the payments between banks that are not cut off. Counting starts 6 s into the partition, when the coordinator
+ * first times out.
  */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: CUT.from + ms(6000) } as const;
 

@@ -12,7 +12,7 @@ export const SCOREBOARD_READINGS: Readings = {
   'in-transit': { measure: 'moneyInTransit', unit: 'rupees' },
   'credit-spent': { measure: 'cancelledCreditSpent', unit: 'rupees' },
   'pending-now': { measure: 'pending', unit: 'count' },
-  // `price` is the assumed cost of one call to customer care.
+  // `price` is the assumed cost, in rupees, of one customer support call per timed-out payment.
   'timed-out': { ...timedOut, price: 20 },
   'pending-then-paid': { ...timedOut, stage: 'paid' },
   'pending-then-reversed': { ...timedOut, stage: ['returned', 'refused', 'dropped'] },

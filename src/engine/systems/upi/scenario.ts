@@ -95,7 +95,7 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
     customers.flatMap(([name, at]) => (at === city ? [[addressOf(name, at), balance]] : [])),
   );
 
-/** Schedules on which clients poll the status of a Pending payment. */
+/** The polling schedules that a client can use to check the status of a Pending payment. */
 export const CHECKS = {
   // NPCI's rule (April 2025 circular, as reported) allows three polls, the first 90 s after the payment starts. We
   // assume 180 s and 360 s for the others. `first` is the delay after the timeout.

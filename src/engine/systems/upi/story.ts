@@ -45,7 +45,8 @@ export const STORY_READINGS: Readings = {
 };
 
 /**
- * Closing sentences on whether money was conserved. No sentence applies while a bank is down, as the total is unknown.
+ * Sentences that end a demo by saying whether money was conserved. None is shown while a bank is down, because the
+ * total is then unknown.
  */
 export const MONEY_ENDINGS: readonly Ending[] = [
   { if: [['money-created', 'is', 0]], say: 'end.money-conserved', continues: true },
@@ -81,7 +82,7 @@ export const STORY: SystemStory = {
         cut,
         step(TAP, pays('meera', 'divya'), 'try.pending.1'),
         PENDING,
-        // Repair the link just before the payment router's retry at 21 s. The client polls a second after that retry.
+        // Repair the link just before the payment router retries at 21 s, and so before the client polls at 22 s.
         step(20_000, repair, 'try.pending.2'),
       ],
       endings: withBalances('end.pending'),

@@ -40,11 +40,11 @@ const about = (time: number): Range => [
   Math.round(time * 900_000) / 1_000_000,
   Math.round(time * 1_100_000) / 1_000_000,
 ];
-/** Expected availability of a site that fails only during the partition, which lasts 20 of the 59 s of traffic. */
+/** Expected availability of a site that is unavailable only during the partition (20 s out of 59 s). */
 const OUTSIDE_PARTITION: Range = [0.65, 0.67];
 /** Expected requests from Delhi during the partition: 33 to 35% of the 2,950 that Delhi sends in the whole run. */
 const THOUSAND: Range = [970, 1035];
-/** A range with no effective upper bound: no run has as many as 12,000 requests. */
+/** The upper bound is effectively infinite, since no run has 12,000 requests. */
 const AT_LEAST_800: Range = [800, 12_000];
 const BEFORE_HEAL = { at: ms(30_000) - 1 };
 
@@ -55,8 +55,8 @@ export const CLAIMS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
-  // With a delay of 1 µs per network hop, an AP payment takes 4 hops (0.004 ms). A CP payment takes 16: it adds 6 to
-  // reach the leader and 6 to reach a majority.
+  // Here each network hop takes 1 µs. An AP payment needs 4 hops. A CP payment needs 16: the same 4, plus 6 to reach
+  // the leader and 6 to reach a majority.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
 
@@ -65,13 +65,13 @@ export const CLAIMS = [
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // Moving the leader to a farther city lengthens both round trips of a write: by 5 ms each in the `radio` network, and
-  // by 3 ms each in the `straight` network.
+  // A more distant leader lengthens both round trips of a write: by 5 ms each with fast mobile links (`radio`), and by
+  // 3 ms each with straight-line fibre (`straight`).
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // A read is stale only if it outruns replication (26 ms). On today's network, a write's reply plus the next request
-  // take 36 ms, so none is. With the faster client links of `radio`, some are.
+  // A read is stale only if it arrives within the 26 ms that a write takes to replicate. That can happen with fast
+  // mobile links (`radio`), but not today, when the write's reply plus the read request take 36 ms.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),

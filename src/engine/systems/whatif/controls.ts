@@ -27,8 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // A run can have only one strategy, and the `network` slider above selects it. So this slider applies a
-      // strategy's settings directly.
+      // A run can select only one preset of settings (`strategy`), and the `network` slider already does. So this
+      // slider copies its preset's settings instead.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

@@ -1,6 +1,6 @@
 /**
- * A what-if scenario on the `india` topology, in which Delhi is cut off from 10 s to 30 s. Each strategy picks a
- * network technology, from today's latencies down to zero. The mode is chosen separately. Service time is zero.
+ * Compares network technologies, from today's latencies down to almost zero. Uses the `india` topology, with Delhi cut
+ * off from 10 s to 30 s. Replicas take no time to process a request.
  */
 import type { Micros } from '../../model.ts';
 import { NO_CROWD, cable, ms } from '../../scenario/common.ts';
@@ -85,7 +85,7 @@ export const whatif: Scenario = {
     // Every link takes 1 µs, the engine's smallest time step: a physically impossible best case.
     nothing: [...access(1), ...INDIA_FIBRES.flatMap(({ id }) => delay(id, 1))],
     'low-satellites': SATELLITES_STAY_UP,
-    // A geostationary satellite: 35,786 km up and back down takes light 239 ms.
+    // A geostationary satellite orbits at 35,786 km, so light needs 239 ms to get there and back.
     'high-satellite': [
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),

@@ -109,7 +109,7 @@ export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
   half('far-missing', [0.1, 0.9], [0.42, 0.58]),
-  // A read 1 s after a post misses it with probability 2/3 if replication runs every 3 s, and 19/20 if every 20 s.
+  // The expected share of reads that miss a 1 s old post is 2/3 if replication runs every 3 s, and 19/20 if every 20 s.
   eventual('near-missing', 0),
   eventual('middle-missing', [0.48, 0.86], [0.58, 0.74]),
   eventual('far-missing', [0.84, 1], [0.9, 0.98]),
@@ -132,6 +132,7 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  // The heal is at 90 s, but distant regions get their next batch only at 100 s, so converging takes just over 10 s.
+  // Converging takes just over 10 s: the heal is at 90 s, and the next replication batch for distant regions is at 100
+  // s.
   routesStay('agreed', [10_000, 10_200]),
 ];

@@ -1,4 +1,4 @@
-/** Five regions with one host each. Each is the leader for its own users' posts and replicates them in batches. */
+/** Five regions with one host each. A region is the leader for its users' posts and replicates them in batches. */
 import { cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, NamedCut, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../scenario/types.ts';

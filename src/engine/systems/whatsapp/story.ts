@@ -3,7 +3,10 @@ import { step } from '../story.ts';
 import type { Action, SystemStory, Try, TryStep } from '../story.ts';
 import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
 
-/** Distant regions get a replication batch every 20 s. Demos start just after one batch, to end before the next. */
+/**
+ * The demos' start time. It is just after a replication batch to distant regions, so that each demo ends before the
+ * next batch, 20 s later.
+ */
 const from = ms(21_000);
 const { key } = ASHA;
 const posts: Action = {

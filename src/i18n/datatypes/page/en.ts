@@ -68,7 +68,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const { sum, one, many } = it;
   const adds = name === 'likes' || name === 'count';
   const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, so use the abbreviated amount (`sign`) where shown.
+  // Accessible names must contain the visible text, which for these kinds is the abbreviated amount (`sign`).
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

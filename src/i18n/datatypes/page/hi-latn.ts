@@ -71,7 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
   const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, so use the abbreviated amount (`sign`) where shown.
+  // Abbreviate minutes and platform numbers as on screen, so that a button's accessible name contains its visible text.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -71,7 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one } = it;
   const { sign, button, which, let: lets, read = 'देखिए' } = { ...BRIEF[name], ...terms };
-  // Minutes and platforms are displayed in short form, and a button's accessible name must match its text.
+  // Minutes and platform numbers are abbreviated on buttons, so accessible names must use the same abbreviation.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -18,7 +18,7 @@ export const en = {
     off: 'Off',
     light: 'Light',
     heavy: 'Heavy',
-    /** Replaces the traffic level "Off" when the scenario's scripted clients keep sending requests. */
+    /** Shown instead of "Off" as the traffic level if the scenario's scripted clients still send requests. */
     scripted: 'Scripted',
     clients: (p: { n: number }) => `${p.n} background clients`,
   },

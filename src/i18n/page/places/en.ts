@@ -176,8 +176,8 @@ export const en = {
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
     /**
-     * Says that the map shows only one of `of` keys. `phones` is true if the clients that the user controls use that
-     * key.
+     * Says that the map shows only one key. `of` is the total number of keys. `phones` is true if the displayed key is
+     * used by the user-controlled clients.
      */
     signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
       `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,
@@ -196,7 +196,7 @@ export const en = {
     silent: (p: { n: number }) => `${p.n} ${p.n === 1 ? 'replica' : 'replicas'} silent`,
     differ: 'differ',
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
-    /** Shown on the map in place of a train departure board's value when its replica refuses reads. */
+    /** Shown on the map instead of a train departure board's value while the board's replica refuses reads. */
     wait: 'Wait',
     noCopy: 'no replica',
     city: (p: { place: string; copies: number; tellings: string }) =>

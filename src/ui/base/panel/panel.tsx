@@ -24,7 +24,7 @@ export function Panel(props: {
   const actions = useActions();
   const dialog = useRef<HTMLDialogElement>(null);
   const panel = useApp((state) => state.panel);
-  // Read once at mount, because the panel stays mounted briefly after the store has closed it.
+  // Keep the value from mount: on closing, the store's `panel` is cleared before this component unmounts.
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;

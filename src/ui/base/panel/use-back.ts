@@ -11,8 +11,7 @@ function stepsTo(
   embedded: boolean,
 ): readonly PanelId[] {
   if (panel === 'system') return [panel];
-  // Leave out panels that are pages of their own (`isPage`), because they already have a browser history entry. In an
-  // embedded app they are kept.
+  // Full-page panels need no extra Back step: unless the app is embedded, each has its own history entry.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }
 

@@ -106,8 +106,8 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // When the intro asks the user to pay or pick a mode, wide screens highlight that control. Only phones show a button
-  // in this bar.
+  // When the intro asks for a payment or a mode switch, wide screens highlight the control to use. Only phones need a
+  // button in this bar.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -141,8 +141,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // A double click on Next must not trigger the action that replaces it, such as a payment or a link cut. So
-            // only Next accepts repeated clicks.
+            // Ignore repeated clicks, except on Next. Otherwise a double click on Next could also trigger the button
+            // that replaces it, such as a payment or a link cut.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

@@ -63,8 +63,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
     ]),
   );
   /**
-   * The latest text and the playhead at which it appeared. Auto-advance stops at that playhead, so that the user can
-   * read the text.
+   * The latest text, and the playback time at which it appeared. Auto-advance pauses there so that the user can read
+   * it.
    */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
@@ -73,8 +73,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Handle new text without waiting for the simulation to reach the playhead, since the user may press Next before
-    // then.
+    // Record new text without waiting for the simulation to reach the playhead: the user may press Next before then.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

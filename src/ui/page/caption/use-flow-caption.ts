@@ -1,10 +1,7 @@
 import { useApp } from '../../base/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/**
- * Returns a caption that gives the stage of the selected multi-step payment, or says which services are reachable. May
- * be null.
- */
+/** Returns a caption about multi-step payments, such as the selected payment's stage. Null if none applies. */
 export function useFlowCaption(): string | null {
   const speech = useFlowWords();
   const trail = useTrail();

@@ -42,7 +42,7 @@ function NameByInterventions(
   const { run, onScreen, catalogues } = props;
   const context = useCreateTimelineText(catalogues);
   const { interventions } = run;
-  // Name the branch by its interventions alone, because its mode or strategy is already shown next to the name.
+  // Name the branch by its interventions alone, because its mode or preset is already shown next to the name.
   return branchDisplayName(context, onScreen, {
     name: null,
     run: { ...onScreen, interventions },

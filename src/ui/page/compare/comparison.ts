@@ -30,7 +30,7 @@ const hasRun = ({ replaying, trouble }: ComparedSystem): boolean =>
 const largest = (systems: readonly ComparedSystem[], of: (metrics: Metrics) => number[]): number =>
   Math.max(1, ...systems.filter(hasRun).flatMap(({ slice }) => of(metricsOf(slice))));
 
-/** The anomaly count that fills a consistency bar completely. All compared runs share this scale. */
+/** The number of anomalies that a full-length bar stands for: the largest count in any compared run. */
 export const countScale = (systems: readonly ComparedSystem[]): number =>
   largest(systems, ({ violations, staleReads, lostWrites }) => [
     violations,
@@ -46,7 +46,7 @@ export interface Winners {
   /** The number of sides of the latest partition. 0 if there was none, or if a side has had no request yet. */
   readonly sides: number;
   readonly available: readonly number[];
-  /** The lowest availability among the runs graded good (those listed in `available`). */
+  /** The lowest availability among the runs listed in `available` (those at about 95% or more). */
   readonly worstAvailable: Availability | null;
   /** Each run's availability. If there was a partition, this is the figure for the least available side. */
   readonly lowest: readonly Availability[];

@@ -9,7 +9,7 @@ import type { ComparedSystem } from './comparison.ts';
 
 type Named = ComparedSystem & Pick<State, 'run' | 'mode'>;
 
-/** Names each compared run by its mode or strategy, adding its position if names would repeat. */
+/** The display names of the compared runs. Runs that would share a name get their position appended. */
 export function systemNames(
   shell: Pick<ShellContext, 'system' | 'words'>,
   systems: readonly Named[],

@@ -7,8 +7,8 @@ export function useComparisonBack(): void {
   const { app } = useShell();
   useEffect(() => {
     const { embedded } = app.store.getState();
-    // A browser history entry lets Back close the comparison. Add none if the comparison was opened by a link rather
-    // than by the user, or if the app is embedded, where Back belongs to the host page.
+    // Add a history entry so that Back closes the comparison. Skip this if a share link opened the comparison, or if
+    // the app is embedded, where Back belongs to the host page.
     const hasNavigated = above() > 0 || navigator.userActivation?.hasBeenActive;
     if (embedded || !hasNavigated) return undefined;
     enterOverlay('beside', { close: () => app.actions.compare([]) });

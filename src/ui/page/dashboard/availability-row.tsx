@@ -39,8 +39,8 @@ const NAMES_THAT_FIT = 12;
 const ALL_COLOUR = 'var(--led-side-2)';
 
 /**
- * The partition side that an operation counts towards: the client's side if that has no hosts, otherwise the side of
- * the replica that was asked.
+ * The partition side that an operation counts towards, normally the side of the replica that was asked. If the client
+ * is cut off from all hosts, the operation counts towards the client's own side.
  */
 function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
   const place = scenario.sites[operation.place]?.id ?? '';
@@ -51,7 +51,7 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-/** Labels the clients on one side of a partition: by the side’s name, or "All clients" if the other sides have none. */
+/** Labels the clients on one side of a partition with the side’s name, or "All clients" if no other side has clients. */
 function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
   const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
   return asked.length === 1 && asked[0]!.name === side.name
@@ -138,7 +138,7 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // Even a cut that causes no partition resets the availability count, so say "since the cut".
+  // Any link cut restarts the availability count, even one that causes no partition. Say "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 

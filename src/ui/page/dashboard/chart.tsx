@@ -14,7 +14,7 @@ export interface DashboardCurve {
   readonly colour: string;
   /** `other`: dashed, for the run in another mode. `wide`: thicker, to stay visible under another line. */
   readonly style?: 'other' | 'wide';
-  /** If true, the curve is drawn as a step function, and the area under it is filled unless `style` is `other`. */
+  /** If true, the curve is drawn as a step function. The area under it is filled too, except with `style: 'other'`. */
   readonly steps?: boolean;
   readonly label?: string;
 }
@@ -31,7 +31,7 @@ export function DashboardChart(props: {
   readonly curves: readonly DashboardCurve[];
   /** The y axis maximum, before rounding up. */
   readonly max: number;
-  /** Formats the y axis maximum. Null hides the scale, for when nothing has been measured. */
+  /** Formats the y axis maximum. Pass null to hide the scale when nothing has been measured. */
   readonly topLabel: ((value: number) => string) | null;
 }) {
   const { view, curves } = props;

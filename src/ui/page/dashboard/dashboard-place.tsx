@@ -1,4 +1,4 @@
-/** Lazy-loads the dashboard, d3 and their text once the guided intro has ended. */
+/** Lazy-loads the dashboard (its code, its translations and d3) once the guided intro has ended. */
 import { useCallback } from 'react';
 import { loadDashboard } from '../../../i18n/catalogues.ts';
 import type { Language } from '../../../engine/internal.ts';

@@ -21,8 +21,8 @@ import './dashboard.css';
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
 /**
- * The dashboard also shows figures for another consistency mode. They are hidden if that mode's simulation is further
- * than this from the playhead, in playback time.
+ * The dashboard also shows figures for the same run in another mode. It hides them if that simulation is more than this
+ * much playback time away from the displayed one.
  */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */

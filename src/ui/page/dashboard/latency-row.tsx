@@ -23,7 +23,7 @@ export function LatencyRow({ view }: { readonly view: DashboardView }) {
   const { metrics, other } = view;
   const { latency: text } = view.says;
   const { p50, p99 } = metrics.writeLatency;
-  // Detect when all recent writes have failed. The latency quantiles cover the whole run, so they would hide this.
+  // Detect when no recent write has succeeded, which the whole-run latency quantiles would hide.
   const recent = recentSeconds(metrics);
   const isBusy = sumAvailability(recent.flatMap(({ requests }) => requests)).closed >= COUNTS_BELOW;
   const isPast = p50 !== null && isBusy && recent.every(({ writeP50 }) => writeP50 === null);

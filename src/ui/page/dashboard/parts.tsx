@@ -15,7 +15,7 @@ export function DashboardRow(props: {
   readonly chart: ReactNode;
   readonly children: ReactNode;
 }) {
-  // Disable the row during a replay, when the operations behind its figures are not available yet.
+  // Disable the row during a replay, because the operations behind its figures are not available yet.
   const isFilling = useApp((state) => state.replayed !== null);
   return (
     <section className="live-row" data-row={props.name} aria-label={props.term} inert={isFilling}>
@@ -60,8 +60,8 @@ export function DashboardFigure(props: {
 }
 
 /**
- * Shows the same metric under the other mode, or `note` if there is no other mode. It renders even when empty, to avoid
- * a layout shift.
+ * Shows a metric's value under the other consistency mode, or `note` if no other mode is being compared. Renders even
+ * when empty, to avoid a layout shift.
  */
 export function OtherFigure(props: {
   readonly view: DashboardView;

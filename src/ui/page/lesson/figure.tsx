@@ -178,7 +178,10 @@ function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
   );
 }
 
-/** Explains why a stale value on a client or replica is not yet a violation: no read has returned a stale value. */
+/**
+ * A note shown while a client or replica holds a stale value. It explains that there is no violation until a read
+ * returns that value.
+ */
 export function StaleNote({ tongue: context }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;

@@ -50,7 +50,7 @@ export function LessonBar() {
   const isFree = useApp((state) => state.stopAt === null);
   const button = useRef<HTMLButtonElement>(null);
   const { lesson, scenes, phase } = progress;
-  // If the focused element was removed with its step or panel, focus the main button.
+  // If focus is lost, e.g. because the lesson moved on or a panel closed, focus the main button.
   useEffect(() => {
     if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
   });
@@ -96,7 +96,7 @@ export function LessonBar() {
         ref={button}
         type="button"
         className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
-        // The first click of a double click may turn this button into Skip, so do not let the second click skip.
+        // The first click of a double click may turn this button into Skip. If it says Skip, ignore the second click.
         onClick={({ detail }) => (detail < 2 || !skips) && player.on()}
       >
         {label}

@@ -85,7 +85,7 @@ function belowOf({ step, progress: { phase } }: StepProps) {
   return step.exercise.answers ? 'desk' : 'task';
 }
 
-/** How the step shows the clients' controls: usable (`free`), read-only (`watched`), or not involved (`idle`). */
+/** The state of the clients' controls in this step: usable (`free`), read-only (`watched`) or hidden (`idle`). */
 function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
   if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))

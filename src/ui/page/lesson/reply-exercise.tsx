@@ -1,4 +1,7 @@
-/** The CAP proof exercise: the learner picks two replicas' replies, which are checked in both possible executions. */
+/**
+ * The CAP proof exercise. The learner picks what two partitioned replicas reply, and the replies are checked in two
+ * executions: one with a payment and one without.
+ */
 import { useState } from 'react';
 import type { ProofReplies, ProofWorld } from '../../../engine/index.ts';
 import { isSound } from '../../../engine/index.ts';
@@ -27,7 +30,7 @@ export function ReplyExercise({ tongue, progress }: StepProps) {
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
-  // The learner's unfinished choice of two replies. Once both are chosen, they move to the lesson's progress.
+  // Holds the learner's choice until both replies are picked. The pair is then stored in the lesson's progress.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
   const exercise = progress.marks[progress.step]?.desk;
   const judged = exercise?.judged ?? [];

@@ -1,4 +1,4 @@
-/** Shows an exercise's link as a QR code, so that an audience can solve it on their phones. */
+/** Shows an exercise's URL as a QR code, so that the audience can do the exercise on their phones. */
 import { useMemo } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { loadShare } from '../../../i18n/catalogues.ts';

@@ -17,7 +17,7 @@ import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
 const HINT_AFTER_MS = 60_000;
-/** The minimum number of setting combinations at which "Try all" is offered. Fewer are quicker to try by hand. */
+/** Offer "Try all" only if there are at least this many combinations of settings. Fewer are quicker to try by hand. */
 const WORTH_TRYING = 5;
 
 export function LessonTask(props: StepProps) {

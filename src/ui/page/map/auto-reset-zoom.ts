@@ -4,7 +4,7 @@ import type { State } from '../../../store/state/state.ts';
 import { WHOLE } from '../../../render/view.ts';
 import type { Screen } from '../../base/screen.ts';
 
-/** True in the guided intro's steps that reset the map's zoom when they begin. */
+/** True if the guided intro's current step should begin with the whole map in view. */
 const needsWholeMap = ({ asked, openingStep }: State): boolean =>
   asked === 'cut' || openingStep === 'hello';
 

@@ -41,7 +41,7 @@ export function blockTags(
 
 /** Minimum number of columns, so that a short chain's blocks are not stretched. */
 const COLUMNS = { wide: 14, short: 8 };
-/** Blocks are labelled with their height only if the strip has at most this many columns, per strip size. */
+/** Blocks show their height only while the blockchain diagram has at most this many columns. */
 const NUMBERED = { wide: 22, short: 10 };
 /** The width, in columns of the blockchain strip, of the vote count shown beside a block that is being voted on. */
 const TALLY_COLUMNS = 4;
@@ -49,8 +49,8 @@ const TALLY_COLUMNS = 4;
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
 /**
- * Names a blockchain fork after its hosts' cities. A live fork with one host uses the host's name if the city has other
- * hosts.
+ * Names a blockchain fork after its hosts' cities. A live fork with one host takes that host's name if the city has
+ * other hosts.
  */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
@@ -70,8 +70,7 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // Estimate this fork's lost writes. `lostWrites` covers all discarded forks, so cap its length at the number of
-  // writes in this fork.
+  // This fork's lost writes can only be estimated, because `lostWrites` combines all discarded forks.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),
@@ -91,7 +90,7 @@ interface Columns {
   readonly isNumbered: boolean;
 }
 
-/** Chooses the block heights to draw: the newest, plus as many older ones as are needed to show the fork. */
+/** Chooses the range of block heights to draw. It ends at the newest block and goes back to include any fork. */
 function columnsOf({ trunk, lanes }: BlockLanes, size: keyof typeof COLUMNS): Columns {
   const last = Math.max(0, ...lanes.map(endOf));
   const fork =

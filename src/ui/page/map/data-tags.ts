@@ -58,7 +58,8 @@ function linkTags(
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
-    // Put the badge on the called service's host or, if that service spans several sites, on the caller's host.
+    // Put the circuit-breaker and overdue-call badges on the callee, or on the caller if the callee spans several
+    // sites.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
     const isTripped = breaker === 'open' || breaker === 'half-open';
@@ -74,8 +75,8 @@ function linkTags(
 }
 
 /**
- * True if the run has multi-step payments or replicas that share a label. A small map then has no room to draw request
- * queues.
+ * True if a small map would have no room to draw request queues: the run has multi-step payments, or several replicas
+ * share a label.
  */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
@@ -159,7 +160,7 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // Badge each host with the sum of the writes it accepted. Skip this on a small map that shows request queues.
+    // Badge each host with the sum of the writes it accepted, unless the map is small and shows request queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(

@@ -42,8 +42,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Outside the guided intro, label each message with its type when paused. Also do so in slow motion, unless the run
-    // has multi-step transactions or per-host totals to show.
+    // Label messages with their type when paused or in slow motion, but never in the guided intro. In slow motion, omit
+    // the labels if the map also shows multi-step transactions or per-host totals.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

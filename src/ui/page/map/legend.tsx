@@ -12,7 +12,7 @@ interface LegendProps {
   readonly onClose: () => void;
 }
 
-/** A non-modal dialog; the run continues beside it. Closes on Escape, or on a press or focus outside it. */
+/** The map's legend, in a non-modal dialog. Closes on Escape, or when the user presses or moves focus outside it. */
 export function Legend({ says: text, opener, onClose }: LegendProps) {
   const words = useMessages();
   const id = useId();

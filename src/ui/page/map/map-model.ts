@@ -40,7 +40,10 @@ export type MapState = Pick<
 /** Maximum number of client pins; more would cover the map. */
 const MAX_PINS = 8;
 
-/** Builds what the map shows. `replicas` spans all services (empty before the first frame). `short` shortens names. */
+/**
+ * Builds what the map shows. `replicas` covers all services, and is empty before the first frame. `short` selects the
+ * compact form, with fewer and shorter labels.
+ */
 export function mapModel(
   words: Messages,
   state: MapState,
@@ -49,7 +52,7 @@ export function mapModel(
   { gather, far }: Pick<SignedAtlas, 'gather' | 'far'> = {},
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
-  // Omit value labels until their values are known, so that they appear without a flip animation.
+  // Show no value labels until the run has loaded, or their first values would trigger the flip animation.
   const visibleSigns =
     state.replaying === 'blank'
       ? []
@@ -77,7 +80,7 @@ export function mapModel(
   };
 }
 
-/** Maximum value labels for one service on a phone or in presenter view; more would overlap. */
+/** Maximum number of value labels for one service on a phone or in presenter view. More would overlap. */
 const MAX_LARGE_SIGNS = 7;
 
 /**
@@ -97,7 +100,7 @@ function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): re
 /** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
 const SIGN_ROOM = '0'.repeat(6);
 
-/** The intro steps in which the map does not mark refusing replicas, because the user is about to predict them. */
+/** The intro steps that hide which replicas refuse requests, so as not to give away the upcoming quiz answer. */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
 function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
@@ -210,8 +213,8 @@ function signContentOf(
   const isDark = look === null && !isDown;
   const isAged = looks.some((each) => each?.age !== undefined);
   const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
-  // The text for a host without a value. A dash means that it should hold the key but is down, or the key was deleted.
-  // A host that never stores the key shows "no replica".
+  // The text for a host without a value: "no replica" if the host never stores the key, otherwise a dash (the host is
+  // down, or the key was deleted).
   const none = isKeeper ? '—' : words.map.noCopy;
   const held = money === null ? none : amount;
   const value = isDark ? words.map.wait : held;
@@ -299,7 +302,7 @@ function counter(words: Messages, { slice, openingStep, facts }: MapState): MapM
   return { host, have, of, text: words.map.gathered({ have, of }) };
 }
 
-/** The partition sides that the cut being drawn would create, with their eventual names and patterns. */
+/** Previews the partition sides, with their names and patterns, that would result from the cut being drawn. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
   return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, pattern }) => ({
     name,

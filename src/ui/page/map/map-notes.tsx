@@ -42,8 +42,8 @@ export function LegendButton() {
 }
 
 /**
- * The number of keys that the checker covers, for the note "Map shows 1 of N keys". For multi-step payments and for
- * values that are sums of writes, returns 1, which hides the note.
+ * The N in the note "Map shows 1 of N keys": the number of keys checked for consistency. For multi-step payments or a
+ * sum of writes, returns 1 to hide the note.
  */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);

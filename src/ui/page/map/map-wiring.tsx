@@ -139,7 +139,8 @@ export function LiveMap({ of }: { readonly of?: string }) {
         onView={(next) => screen.setState({ view: next })}
         wholeMap={words.map.wholeMap}
         seaName={words.map.sea}
-        // The map rereads its colours when this changes. Presenter view (`room`) forces the light theme.
+        // Changing `theme` makes the map reread its colours. It includes `room` because presenter view forces light
+        // colours.
         theme={`${state.theme} ${room}`}
         reducedMotion={state.reducedMotion}
         canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}

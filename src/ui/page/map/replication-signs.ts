@@ -77,7 +77,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
-/** Drops the lag text from a label that also shows its value's age, since a small map cannot fit both. */
+/** If a label shows both the replication lag and the value's age, drops the lag. A small map cannot fit both. */
 export function withOneAge(sign: SignModel): SignModel {
   const { status, age, leader } = sign;
   if (!status || age === undefined || leader) return sign;
@@ -87,7 +87,7 @@ export function withOneAge(sign: SignModel): SignModel {
   };
 }
 
-/** Sample roles with the longest label text. Labels are sized to fit these, so their width stays constant. */
+/** The roles that give the longest label text. Labels are sized to fit them, so that label width never changes. */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
   { role: 'follower', lag: null },
@@ -110,7 +110,7 @@ export function withReplication(
   const { lines, room } = short
     ? brief
     : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
-  // In the accessible name, put the status right after the text shown above it, so that it follows the visual order.
+  // Insert the status into the accessible name at the point where it appears on screen: after the value and its note.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {

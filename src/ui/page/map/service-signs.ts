@@ -1,6 +1,6 @@
 /**
- * Adapts a host's label on the map to the service that it runs. The label may show the number of unfinished payments,
- * the value held by another service, or the name of an account's owner.
+ * Adapts a host's map label to the host's service. The label may show a count of unfinished payments, an account's
+ * owner, or a value from a service other than the displayed one.
  */
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
@@ -95,18 +95,19 @@ export function serviceChips(
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
-  // For a sharded service, omit the replica count on each side of a partition, as it would cover only one shard.
+  // For a sharded service, do not label the partition's sides: the labels would count only one shard's replicas.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
-    // If the service coordinates payments, show the side labels only when the partition splits its replicas.
+    // For a service that coordinates payments, label the sides of a partition only if it splits that service's
+    // replicas.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // A custom payment `flow` may not work offline, so do not relabel any side as "offline".
+  // Skip the "offline" label below if the scenario defines its own payment steps, which may not work offline.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
-  // If card terminals call this service, label a cut-off side "offline" rather than "refusing", because its terminals
-  // still accept payments.
+  // Card terminals that call this service still accept payments when cut off, so label their side of the partition
+  // "offline" rather than "refusing".
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

@@ -102,8 +102,8 @@ export function SumNote() {
 }
 
 /**
- * Finds free spots on the map for text badges, host queues and background clients. `first` is how many badges take
- * priority over the queues.
+ * Finds free spots on the map for text badges, host queues and background clients. The queues are placed after `first`
+ * badges have been placed.
  */
 function usePlaces(
   { layout, taken }: TrafficProps,
@@ -127,8 +127,8 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Look for a free spot. If there is none, allow overlapping nodes, then the edges of client pins, then look
-      // further away.
+      // Look for a free spot, relaxing the rules step by step: let the badge cover nodes, then the edges of client
+      // pins, then let it move further away.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [

@@ -51,7 +51,7 @@ export function useMapSurroundings(
       const isColumn = new Set(cards.map(({ rect }) => rect.x)).size === 1;
       const next: MapSurroundings = {
         phone,
-        // Small screens draw no line from a client's card to its map pin.
+        // Small screens draw no line from a client's panel to its map pin.
         tethers: cards
           .filter(({ rect }) => !phone && isColumn && rect.x >= origin.width && origin.width > 0)
           .map(({ client, rect }) => ({ client, y: Math.round(rect.y + rect.height / 2) })),
@@ -64,7 +64,7 @@ export function useMapSurroundings(
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(area);
-    // Observe the side column's elements too, because when one grows, the client cards move without resizing.
+    // Also observe the side column's elements. When one grows, the client cards move without firing a resize event.
     const watch = (): void => {
       for (const part of stage.querySelectorAll(`.side > *, ${PHONES}, ${OVERLAYS}`))
         observer.observe(part);

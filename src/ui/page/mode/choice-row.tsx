@@ -150,7 +150,7 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
   );
   const show = (index: number) =>
     lookAt({ service: views[index]!.service, key: views[index]!.key });
-  // Use a dropdown instead of tabs if there are many views, or if one has a slider, for which tabs leave no room.
+  // Use a dropdown instead of tabs if there are many keys to choose from, or if a slider needs the room.
   if (views.length > BUTTONS_MAX || views.some(({ sliders }) => sliders)) {
     return (
       <select
@@ -175,8 +175,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // Clicking the radio button that is already selected fires no `change` event. The view must still be
-            // applied again, because a panel may have changed the displayed key in the meantime.
+            // Clicking the selected radio button fires no `change` event. Show its service and key again anyway,
+            // because a panel may have displayed another key in the meantime.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

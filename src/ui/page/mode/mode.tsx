@@ -23,7 +23,7 @@ export const loadQuorums: Load<ComponentType> = async () => (await import('./quo
 
 const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
 
-/** Shows the open case study's own strategy options, or else the three modes (CP, AP, Tunable). */
+/** Shows the open case study's own options (settings presets), or else the three modes: CP, AP and Tunable. */
 export function ModeRow() {
   const opening = useApp((state) => state.openingStep !== null);
   const record = useShell().system?.record;

@@ -52,7 +52,7 @@ export function Quorums() {
           key={field}
           letter={field === 'read' ? 'R' : 'W'}
           means={messages.letters[field]}
-          // A serial or region-aware level is shown by name, since it is not a plain replica count.
+          // Show levels such as SERIAL or LOCAL_QUORUM by name, since they are not plain replica counts.
           value={
             agreement[field].where === 'anywhere' && !isSerial(values[field])
               ? agreement[field].need

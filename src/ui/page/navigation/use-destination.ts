@@ -5,8 +5,8 @@ import type { State } from '../../../store/state/state.ts';
 import { useApp, useScreen, useMessages } from '../../base/context.ts';
 
 /**
- * The current full-page panel, such as Learn, or null. If another panel covers the page, the URL tells which page is
- * underneath.
+ * The current full-page panel, such as Learn, or null. If a smaller panel is open on top, the URL says which page is
+ * below.
  */
 function pageOf({ panel }: State): PagePanel | null {
   if (panel === null) return null;

@@ -89,7 +89,7 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Any write merges the conflicting versions, so keep all items by adding one that is already in the list.
+          // To keep all items, re-add an existing one: any write merges the conflicting versions.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >

@@ -1,4 +1,4 @@
-/** Shows a multi-step payment's outcome in the panel of the client that made it. Such clients have no balance to show. */
+/** A client's panel for multi-step payments. It shows the payment's outcome instead of a balance. */
 import { transferFor, transfersOf } from '../../base/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';

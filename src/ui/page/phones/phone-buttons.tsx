@@ -28,7 +28,7 @@ export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }
   const flow = useLazy(looked.isTransfer ? loadFlowPhone : null);
   if (looked.isTransfer)
     return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
-  // These clients, such as card terminals, can pay but cannot read a balance, so omit the balance check button.
+  // No balance button here: clients of multi-step payments, such as card terminals, can only pay.
   if (looked.isFlow || looked.isBehindFlows)
     return <div className="phone-acts">{!isReadOnly && <Pay {...props} />}</div>;
   return (

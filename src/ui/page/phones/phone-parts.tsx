@@ -85,7 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An `aria-label` must contain the button's visible text. If `label` might not, set it as the `title` instead.
+      // An `aria-label` must contain the button's visible text. Where that is not guaranteed, use `title` instead.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -104,8 +104,8 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
 }
 
 /**
- * Finds the operation that returned the balance shown on the phone. Returns its id in a list, or an empty list for the
- * initial balance.
+ * Returns the id of the operation that produced the balance on the client's phone, as a one-item list. The list is
+ * empty for the initial balance.
  */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
   const reply = slice.operations.findLast(

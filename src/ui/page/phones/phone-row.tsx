@@ -109,8 +109,8 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
 }
 
 /**
- * Shows the client's name. If there are more clients than rows to show them in, it is a dropdown for choosing the
- * client. With `follows`, choosing a client also shows the progress of its payment.
+ * Shows the client's name. It becomes a dropdown of clients if they do not all fit on screen. With `follows`, picking a
+ * client also shows the progress of that client's payment.
  */
 export function Owner(props: {
   readonly client: string;

@@ -40,7 +40,7 @@ function FlowPhones() {
   const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // Keep the selected payment's client (`followed`) on screen: if it is hidden, show it in the second row.
+  // If the client whose payment is being traced (`followed`) is not shown, put it in the second row.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
   }, [screen, isShown, first, followed]);

@@ -9,8 +9,8 @@ import { GradeMark } from '../dashboard/grade-mark.tsx';
 import './scoreboard.css';
 
 /**
- * Shows a case study's key metrics. In a side-by-side comparison, `of` names the run; otherwise the scoreboard overlays
- * the map.
+ * Shows a case study's key metrics, normally over the map. In a side-by-side comparison, `of` is the name of the run
+ * that they belong to.
  */
 export function Scoreboard({ of }: { readonly of?: string }) {
   const { app, screen } = useShell();

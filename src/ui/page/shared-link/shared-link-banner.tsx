@@ -1,6 +1,6 @@
 /**
- * The banner shown above a run opened from a shared link, with the run's title and what the recipient may do. It also
- * says if the run uses the default settings of real etcd and Cassandra.
+ * The banner above a run opened from a share link. It shows the run's title, what the recipient may do, and whether the
+ * run uses the real databases' default settings.
  */
 import type { ComponentType } from 'react';
 import type { Language } from '../../../i18n/load.ts';

@@ -4,8 +4,8 @@ import { storyTime } from '../../base/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /**
- * True if the scenario's timeline has events that the user can switch off. The current `scenario` omits events that are
- * already off, so the unmodified versions of the scenario are checked too.
+ * True if the scenario has scripted events that the user can turn off. Events that are already off are missing from
+ * `scenario`, so the original scenario is checked too.
  */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;

@@ -22,7 +22,8 @@ export function StoryCard() {
   const isRoom = useScreen(({ room }) => room);
   const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  // The links keep their parent and key when the rest of the card loads, so that they keep the focus and a click.
+  // The links must keep their parent and key when the rest of the card loads. A remount would lose the focus or a
+  // click.
   const links = <StoryLinks key="links" />;
   if (!says || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;
@@ -39,7 +40,7 @@ export function StoryCard() {
         <span className="only-phone">{says.tries}</span>
         <ToolIcon kind="down" />
       </button>
-      {/* Presenter view has its own keyboard shortcut and caption for demos, so hide these there. */}
+      {/* Hide the demo controls and caption in presenter view, which has its own shortcut and caption for demos. */}
       {!isRoom && tries.length > 0 && (
         <>
           <CurrentTry key={id} says={says} tries={tries} />
@@ -96,7 +97,7 @@ function CurrentTry({ says, tries }: Props) {
   );
 }
 
-/** Shows a scripted demo's text in the main caption, ending with a button for the next demo. */
+/** Shows a scripted demo's text in the main caption. When the demo ends, adds a button for the next demo. */
 export function TryCaption({ says, tries }: Props) {
   const { app, screen, system } = useShell();
   const { next: label } = useMessages().buttons;

@@ -11,7 +11,7 @@ export function TryBar() {
   const isRoom = useScreen(({ room }) => room);
   const isPlaying = useScreen(({ showing }) => showing?.over === false);
   const next = useScreen(({ captionButton }) => captionButton);
-  // The bar of demo controls is hidden in presenter view, which has its own keyboard shortcut and caption for demos.
+  // Hide this bar in presenter view, which has its own keyboard shortcut and caption for demos.
   if (!says || isRoom) return null;
   return (
     <>

@@ -6,7 +6,7 @@ import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';
 import { LANGUAGE_CHOICES } from '../../../i18n/load.ts';
 
-/** Applies the user's language and Skip choices from the prerendered HTML in `place`, both past and future ones. */
+/** Applies the user's language choice and Skip press from the prerendered HTML in `place`, now and on every change. */
 export function applyEarlyPresses(
   place: HTMLElement,
   actions: Pick<Actions, 'setLanguage' | 'skipOpening'>,

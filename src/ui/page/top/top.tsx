@@ -36,7 +36,7 @@ export function Top() {
   );
 }
 
-/** Language buttons on the map, shown on phones in the intro's first step. A phone's header fits only a menu. */
+/** Language buttons on the map in the intro's first step. Shown only on phones, whose header has no room for them. */
 export function LanguageCorner() {
   const first = useApp((state) => state.openingStep === 'hello');
   if (!first) return null;

@@ -60,7 +60,7 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
 }
 
-/** The length of the route's close-up, in seconds of travel. A position further behind is drawn at its edge. */
+/** How many seconds of travel the route's close-up shows. Older positions are drawn at the close-up's edge. */
 const SECONDS_SHOWN = 60;
 /** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;

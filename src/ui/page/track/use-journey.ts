@@ -10,8 +10,8 @@ export interface Journey {
   readonly key: string;
   readonly at: number;
   /**
-   * What the watching client sees: `at` is the position that it last read, and `furthest` the furthest that it has ever
-   * read. Null if it has not read yet, or if its last read failed.
+   * The moving client's position as another client sees it: the last one read (`at`) and the furthest ever read. Null
+   * before the first read, or if the last read failed.
    */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;

@@ -11,8 +11,8 @@ interface Step {
   /** The step's column in the diagram, from 1. A call that compensates or commits an earlier step shares its column. */
   readonly column: number;
   /**
-   * `step` is an ordinary call. `undo` is a call that compensates an earlier one, and `settle` is a call that commits
-   * an earlier one. That earlier call then has the role `followed`.
+   * `undo` compensates an earlier call, and `settle` commits one. `followed` is a call that is later compensated or
+   * committed. `step` is any other call.
    */
   readonly role: 'step' | 'followed' | 'undo' | 'settle';
   /** The call's status icon. Absent if the call has not been made yet. */
@@ -23,7 +23,7 @@ interface Step {
   readonly details: readonly string[];
 }
 
-/** The calls that a payment makes from `stage` on if all succeed, excluding compensating and committing calls. */
+/** The calls on a payment's happy path, starting at `stage`. Omits calls that commit or undo an earlier call. */
 export function planOf(table: FlowTable, stage = table.start): string[] {
   const { call = [], onOk } = table.stages[stage]!;
   const own = call.filter((name) => table.calls[name]!.of === undefined);
@@ -54,7 +54,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // Showing the whole `plan` makes each step's box narrow, so there is room only for the attempt count.
+      // When future steps (`plan`) are drawn too, the boxes are narrow and have room only for the attempt count.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

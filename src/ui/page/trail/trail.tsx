@@ -18,8 +18,8 @@ import './trail.css';
 const LONG_FLOW = 3;
 
 /**
- * Shows a payment's steps. The strip lies over the map on wide screens (`overMap`), and replaces the second client's
- * row on narrow ones.
+ * A progress strip that shows a payment's steps. On wide screens it overlays the map (`overMap`); on narrow ones it
+ * replaces the second client's controls.
  */
 export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const speech = useFlowWords();
@@ -32,7 +32,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen cannot fit both the payment's service calls and the background load. It shows the load until the
+  // A narrow screen has room for either the payment's service calls or the background load. Show the load until the
   // payment makes its first call.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
@@ -61,8 +61,8 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
 }
 
 /**
- * Renders a multi-step payment's steps, one per column. The call that compensates or commits a step appears below it in
- * the same column, although the DOM list is in time order.
+ * Renders a payment's steps, one per column, with each step's commit or compensation below it. The DOM order stays
+ * chronological.
  */
 function Steps(props: {
   readonly speech: FlowWords;
@@ -102,7 +102,7 @@ function Steps(props: {
   );
 }
 
-/** Minimum full-scale value of the load bars. A higher count extends the scale. */
+/** A load bar is full at this count, or at the highest count shown if that is larger. */
 const LEAST_SCALE = 100;
 
 function Load({ speech: { says } }: { readonly speech: FlowWords }) {

@@ -1,4 +1,4 @@
-/** Lazy-loads the guided intro's linearizability result box, which its first steps do not show. */
+/** Lazy-loads the box that shows the linearizability result. The guided intro's first steps do not need it. */
 import { useCallback } from 'react';
 import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';
@@ -9,7 +9,7 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // `wanted` triggers the lazy load. It is the intro step, not `true`, so that each new step retries a failed load.
+  // Truthy when the box is needed. The value changes at each intro step, which retries a failed load.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // On a load failure only show a notice; any open panel is unaffected and stays open.

@@ -36,7 +36,7 @@ export function bandsOf(scenario: Scenario, run: Run, now: Micros): readonly Ban
   );
 }
 
-/** Drops pauses of crashed replicas, which have no effect. */
+/** Removes `pause` interventions on hosts that are already down, since those have no effect. */
 function withoutNoOpPauses(interventions: readonly Intervention[]): readonly Intervention[] {
   const down = new Set<string>();
   return interventions.filter((intervention) => {

@@ -1,4 +1,4 @@
-/** Splits time into chart columns of whole seconds. All charts of a run share them, so they line up. */
+/** Divides a run's time into columns of whole seconds. All charts use the same columns, so they line up. */
 import { SECOND } from '../../../engine/internal.ts';
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 

@@ -105,7 +105,7 @@ function ModelResults({ history }: { readonly history: JudgedHistory }) {
   if (history.judged.kind === 'broken') return null;
   if (!promises) return again && <CheckingModels />;
   const { ladder: report, rules } = promises;
-  // A transactional history already shows isolation levels, so skip the consistency models.
+  // For a history of transactions, isolation levels are reported instead of consistency models.
   if (history.judged.kind === 'history' && history.judged.isolation)
     return <InvariantResults rules={rules} run={null} />;
   return (

@@ -1,6 +1,6 @@
 /**
- * Lists the result for each consistency model, strongest first. A divider separates the models that no system can
- * provide while staying available during a partition.
+ * Lists the result for each consistency model, grouped by how available a system that provides the model can be during
+ * a partition. The strongest models come first.
  */
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 import { CONSISTENCY_MODELS, UNDER_CUT } from '../../../engine/index.ts';

@@ -18,6 +18,6 @@ export function modelStatusText(
   const standing = modelStatusOf(result);
   if (standing === 'broken' || standing === 'vacuous') return standings[standing];
   if (standing === 'unknown') return standings[result.why ?? 'other'];
-  // The model holds. A check of replica state reports agreement; a check of replies reports their number.
+  // The model holds, so say what was verified: that the replicas converged, or how many replies were checked.
   return result.basis === 'state' ? standings.agreed : standings.held({ n: result.checked });
 }

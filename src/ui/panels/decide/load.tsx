@@ -1,4 +1,4 @@
-/** Shows how each consistency level performs under load. Measures only while mounted. */
+/** Shows how each consistency level performs under load. The measurements stop when it unmounts. */
 import { useEffect } from 'react';
 import { line, scaleLog } from 'd3';
 import { useStore } from 'zustand';

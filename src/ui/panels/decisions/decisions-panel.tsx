@@ -1,4 +1,4 @@
-/** Lists the scenario's decisions (named interventions). Disabling or moving one replays the run. */
+/** Lists the operator decisions scripted in the scenario. Disabling or rescheduling one replays the run. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../engine/index.ts';
 import { readingsInTemplate } from '../../../engine/internal.ts';

@@ -42,7 +42,7 @@ export function Documents() {
   );
 }
 
-/** Creates a link to the draft on request. The link is hidden again once the draft is edited. */
+/** Creates a share link to the draft on request, and hides it once the draft is edited. */
 function Link() {
   const { draft, says: text, problems } = useEditor();
   const [shared, setShared] = useState<{ of: typeof draft; fragment: string } | null>(null);

@@ -37,7 +37,10 @@ function leftCut({ timeline }: Scenario): string[] {
   return [...cut];
 }
 
-/** The hosts that run `service` under every strategy, so that an intervention on them is always valid. */
+/**
+ * The hosts that run `service` under every settings preset, and so are always valid targets. If there are none, returns
+ * all of the service's hosts.
+ */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;
   const moves = Object.values(draft.strategies ?? {})

@@ -14,7 +14,7 @@ import { AddButton, Item, Section } from './folds.tsx';
 import { LatencyField, OptionalLatency } from './latency-field.tsx';
 import { SiteMap } from './site-map.tsx';
 
-/** Returns a function that appends an item to a list, expands it and focuses it. */
+/** Returns a function that appends an item to a list in the draft, then expands and focuses the new item. */
 export function useAppend(): <
   L extends 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'timeline',
 >(

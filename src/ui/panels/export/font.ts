@@ -13,7 +13,7 @@ function faces(): readonly CSSFontFaceRule[] {
     .filter((rule) => rule instanceof CSSFontFaceRule);
 }
 
-/** A style element that embeds the page's Devanagari web fonts among `families`, or '' if there are none. */
+/** Returns a `<style>` element that embeds the page's Devanagari fonts named in `families`, or '' if there are none. */
 export async function embeddedFontsStyle(families: string): Promise<string> {
   const embedded = faces().map(async ({ style, parentStyleSheet }) => {
     const family = style.getPropertyValue('font-family').replaceAll(/["']/g, '');

@@ -18,7 +18,7 @@ const LINE = 1.35;
 /** PNG width in pixels, enough for a projector. */
 const PNG_WIDTH = 1920;
 
-/** Matches the lines from map pins to client cards, which the exported image omits. */
+/** Matches the lines that join clients' map pins to their panels. The exported image omits these lines. */
 const TETHER_SELECTOR = '.map-tether';
 
 interface TextBlock {

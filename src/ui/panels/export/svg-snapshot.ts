@@ -1,6 +1,6 @@
 /** Snapshots an on-page SVG with its computed styles inlined, since the page's stylesheets are not exported. */
 
-/** The style properties to inline, with their default values. */
+/** The stroke properties to inline. A property is omitted if it has the default value given here. */
 const STROKE_DEFAULTS: Readonly<Record<string, string>> = {
   'stroke-width': '1',
   'stroke-linecap': 'butt',

@@ -35,8 +35,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * Returns the intervention that toggles a block or hold fault (`press`) on `pairs`. `on` lists the pairs that have the
- * fault now. The fault is lifted only if all of `pairs` have it.
+ * Returns the intervention that toggles the fault `press` on `pairs`: it lifts the fault if all of them have it, and
+ * otherwise applies it. `on` lists the pairs that have the fault now.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

@@ -6,8 +6,8 @@ import { isPair } from '../../text/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * Whether messages from host `from` reach host `to`, and if not, why. Block and hold faults take priority over cut
- * links and stopped hosts, because they outlast a repair or restart.
+ * Says whether messages from host `from` reach host `to`, and if not, why. Blocked or held messages are reported first,
+ * since those faults remain after a link is healed or a host restarts.
  */
 export function linkStateBetween(
   { faults, groups }: Network,

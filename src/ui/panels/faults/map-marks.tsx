@@ -69,8 +69,8 @@ const RECEIVER_OFFSET = 240;
 type Pair = readonly [from: string, to: string];
 
 /**
- * A one-way partition blocks many pairs of hosts. To keep the map readable, this replaces those pairs with one pair for
- * each of the few links that the partition crosses.
+ * Keeps the map readable during a one-way partition: marks only the few links that the partition crosses, instead of
+ * every blocked pair of hosts.
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
@@ -150,7 +150,7 @@ function Stop(props: {
   );
 }
 
-/** The path between two hosts: their cable if they have one, or else a straight line. `towards` is the receiver's end. */
+/** The path between two hosts: their direct link if any, or else a straight line. `towards` is the receiver's end. */
 function pathBetween(
   layout: MapLayout,
   [from, to]: DirectedHostPair,
@@ -196,8 +196,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a replica's faults, except crash and pause. Map badges (`plates`) omit traffic blocked to only some peers,
- * since the map shows that with icons.
+ * Describes a replica's faults, except crash and pause. Map badges (`plates`) do not mention messages blocked to only
+ * some peers, because icons already show that.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

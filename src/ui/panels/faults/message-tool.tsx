@@ -35,8 +35,8 @@ interface ToolProps {
 }
 
 /**
- * The position of a message's tap target. It is the message's own position, unless a client's map pin covers that; then
- * it is the first point further along the route that is clear of the pin.
+ * Returns where to put a message's tap target: on the message or, if a client's marker covers the message, at the first
+ * uncovered point further along its route.
  */
 function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
   const { at } = dot;

@@ -34,7 +34,7 @@ const middleOf = (layout: MapLayout): Point => {
   return { x: sum.x / Math.max(1, nodes.length), y: sum.y / Math.max(1, nodes.length) };
 };
 
-/** Pauses simulated time while the storm tool is mounted, and handles Escape wherever the focus is. */
+/** Pauses simulated time while the user places a storm (a packet-loss area). Escape cancels, wherever the focus is. */
 function useHold(onHold: (held: boolean) => void, onLeave: () => void): void {
   const latest = useRef({ onHold, onLeave });
   useEffect(() => {
@@ -114,7 +114,7 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
           grip.current = null;
         }}
         onKeyDown={onKeyDown}
-        // Handle only keyboard and screen-reader clicks (`detail` is 0). A pointer starts the storm by dropping it.
+        // Handle only keyboard and screen-reader clicks (`detail` is 0). Mouse and touch users drag and drop instead.
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">

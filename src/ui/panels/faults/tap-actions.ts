@@ -1,4 +1,4 @@
-/** The fault actions offered on tapping a replica or cable on the map, each with one realistic preset amount. */
+/** The faults that the user can inject by tapping a replica or cable on the map. Their severity is fixed. */
 import { SECOND } from '../../../engine/internal.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import type { RunSummary, UntimedIntervention } from '../../../store/state/state.ts';

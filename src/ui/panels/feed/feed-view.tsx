@@ -32,7 +32,7 @@ export function FeedView({ inside }: InternalsPanelProps) {
   );
   const [kinds, setKinds] = useState<ReadonlySet<FeedKind>>(new Set());
   const [host, setHost] = useState('');
-  // A frozen copy of the log, shown on hover or focus so that lines do not move before a click.
+  // A frozen copy of the log, shown on hover or focus so that lines stay still while the user tries to click one.
   const [held, setHeld] = useState<Feed | null>(null);
   const shown = playing && held ? held : feed;
   const about = useMemo(() => logFocusFilter(scenario), [scenario]);

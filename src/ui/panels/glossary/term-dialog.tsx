@@ -40,7 +40,7 @@ function TermDialog({ says: text, term }: EntryProps) {
       if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
     };
   }, [app, screen]);
-  // Clicking a term inside the entry replaces the entry and its focused link, so focus the new heading.
+  // Clicking a linked term opens another entry and removes the focused link, so focus the new heading.
   useEffect(() => document.getElementById(heading)?.focus(), [heading]);
   return (
     // The click handler only closes the dialog on a backdrop click, whose target is the dialog element.

@@ -29,7 +29,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // List the panel shortcuts before the row for the A key. This panel's own shortcut goes before Escape instead.
+    // Insert the panel shortcuts before the A key's row, except the Keys panel's own, which goes before Escape's row.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

@@ -56,7 +56,7 @@ function Fold(props: {
 }) {
   const { open } = props;
   const place = useRef<HTMLDetailsElement>(null);
-  // The previously open section has collapsed, so scroll the newly opened one into view.
+  // Scroll this section into view when it opens, since closing the previous section shifts the layout.
   useEffect(() => {
     if (open) place.current?.scrollIntoView({ block: 'start' });
   }, [open]);

@@ -43,8 +43,8 @@ export function subjectText(
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
 /**
- * Decimal places for a measured value. Milliseconds get as many as the paper's value (`printed`), and percentages get
- * one more than the paper shows.
+ * How many decimals to show for a measurement: as many as the published value (`printed`) for milliseconds, and one
+ * more for a percentage. `printed` holds a percentage as a fraction.
  */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;

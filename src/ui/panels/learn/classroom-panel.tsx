@@ -22,7 +22,7 @@ export function ClassroomPanel() {
   const isPresenting = useScreen(({ room }) => room);
   const player = usePlayer();
   const { lesson, talk: running } = useProgress();
-  // `talk` identifies the chosen presentation by its length in minutes. 0 means the lesson that is open.
+  // `talk` is the chosen presentation's length in minutes, or 0 to present the lesson that is currently open.
   const [talk, setTalk] = useState<number>(lesson ? running : 20);
   const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
   if (!context) return null;

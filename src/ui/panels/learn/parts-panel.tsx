@@ -21,7 +21,7 @@ export function PartsPanel() {
   const { lesson: text, menu } = context.says;
   const title = titleOf(context, lesson);
   const link = <LessonLink title={title} fragment={fragmentOf({ lesson, step: here }, solution)} />;
-  // Hide the captions after the next prediction question, since they would give away its answer.
+  // Hide the captions of steps that follow the next prediction question, since they would reveal its answer.
   const bet = lesson.steps.findIndex((step, index) => step.bet && index >= here);
   const isRevealed = (index: number): boolean => bet < 0 || index <= bet;
   return (

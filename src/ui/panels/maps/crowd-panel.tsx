@@ -13,7 +13,10 @@ import { Radio } from '../../base/inputs.tsx';
 import { idsOf } from '../meters/ids.ts';
 import './city.css';
 
-/** Choices for a host's processing time per message, in µs. With 200 clients, 300 keeps up and 1000 overloads it. */
+/**
+ * Choices for a host's processing time per message, in µs. With 200 clients, a host keeps up at 300 µs and is
+ * overloaded at 1000 µs.
+ */
 const SERVICE_TIMES = [0, 300, 1000] as const;
 
 export function CrowdPanel() {

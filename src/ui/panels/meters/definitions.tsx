@@ -64,7 +64,10 @@ export function Availabilities({ all: { words, scenario }, meters, slice }: Metr
   );
 }
 
-/** The operations that count towards freshness: recent reads and declined payments that reported a value. */
+/**
+ * The recent operations that count towards the freshness metric: reads, and declined payments that returned the
+ * balance.
+ */
 function recentReads({ operations, time }: RunSummary): readonly OperationRecord[] {
   return operations.filter(
     ({ op, outcome, seen, finishedAt }) =>

@@ -18,8 +18,8 @@ function hostsOf(scenario: Scenario): readonly string[] {
 }
 
 /**
- * The number of replicas to show. Counts only the selected service's replicas if the user can select a view, and
- * otherwise all replicas.
+ * The replica count to display. If the user can choose which service or key to view, counts only the chosen service's
+ * replicas; otherwise counts all.
  */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;

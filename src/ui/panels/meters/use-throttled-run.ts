@@ -1,4 +1,7 @@
-/** A metrics panel's state, throttled to once a second for large runs, since each update recounts all operations. */
+/**
+ * Provides the run's state to a metrics panel. Large runs update only once a second, because each update recounts all
+ * operations.
+ */
 import { useRef } from 'react';
 import type { State } from '../../../store/state/state.ts';
 import { useApp } from '../../base/context.ts';

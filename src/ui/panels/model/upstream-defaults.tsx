@@ -1,4 +1,4 @@
-/** Compares the simulator's defaults with etcd's and Cassandra's, with a button to use theirs. */
+/** Compares the simulator's defaults with etcd's and Cassandra's, and offers to switch to the real defaults. */
 import { useMemo } from 'react';
 import { compareDefaults, shippedChange } from '../../../store/run/as-shipped.ts';
 import type { Original } from '../../../engine/index.ts';

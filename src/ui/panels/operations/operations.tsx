@@ -45,7 +45,7 @@ export interface OperationProofRole {
   readonly text: string;
 }
 
-/** The table starts with this many of the latest operations. Each click on "earlier" adds as many again. */
+/** How many operations the table shows at first (the latest), and how many each click on "earlier" adds. */
 const ROWS = 50;
 
 export function OperationTable({

@@ -15,7 +15,7 @@ import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use
 
 /** Infers a multi-step payment's strategy for handling timeouts by looking at the calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
-  // Return null if `pay` has a custom state machine (`flow`), as its timeout handling cannot be inferred.
+  // If the scenario defines its own state machine (`flow`) for payments, its timeout handling is unknown.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);

@@ -16,7 +16,7 @@ import './policy-chart.css';
 /** The number of fill patterns in policy-chart.css. */
 const PATTERNS = 3;
 
-/** `x` maps a time to a percentage of the chart's width. */
+/** Charts unanswered requests and active policy rules. `x` maps a time to a percentage of the chart's width. */
 export function PolicyChart({
   from,
   x,

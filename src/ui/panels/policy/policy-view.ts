@@ -51,9 +51,7 @@ export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: 
     return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
   });
 
-/**
- * Counts the finished requests to `replicas` since `from`, total and unanswered, by the second in which they were sent.
- */
+/** For each second since `from`, counts the finished requests sent to `replicas` and how many went unanswered. */
 export function requestsBySecond(
   { scenario, slice: { operations } }: Shown,
   replicas: readonly number[],

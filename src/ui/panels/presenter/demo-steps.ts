@@ -1,4 +1,7 @@
-/** Presenter view's demo order: a payment and a partition in each mode, a repair, the guided intro, then case studies. */
+/**
+ * Decides which demo step comes next in presenter view. The order is: a payment and a partition in each mode, a repair,
+ * the guided intro, then the case studies.
+ */
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { Mode } from '../../../engine/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';

@@ -44,7 +44,7 @@ export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
 export const isLocalOnly = ({ reach }: PageAddress): boolean =>
   reach === 'loopback' || reach === 'file';
 
-/** The page's shareable address. Until the server has replied, returns the URL in the address bar. */
+/** The page's address for share links. While the LAN address is being looked up, returns the address bar's URL. */
 export function usePageAddress(): PageAddress {
   const [address, setAddress] = useState<PageAddress>(() => ({ url: shownUrl(), reach: null }));
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** A note beside a link or QR code that says who can open it. Omitted if anyone can. */
+/** A note beside a share link or QR code that says who can open it. Omitted if anyone can. */
 import { loadShare } from '../../../i18n/catalogues.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { isLocalOnly } from './page-address.ts';

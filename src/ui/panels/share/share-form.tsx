@@ -45,7 +45,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // Turn on autoplay if the link starts before the current time.
+        // Turn on autoplay if the share link starts before the current time.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

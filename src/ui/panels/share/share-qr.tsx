@@ -1,4 +1,4 @@
-/** Shows the link as a full-screen QR code, for an audience to scan from a projector. */
+/** Shows the share link as a full-screen QR code, for an audience to scan from a projector. */
 import { useEffect, useMemo, useRef } from 'react';
 import { encode } from 'uqr';
 import type { ShareMessages } from '../../../i18n/share/en.ts';

@@ -16,7 +16,7 @@ import './share.css';
 export function SharePanel() {
   const text = usePanelChunk(loadShare);
   const { holdFor } = useActions();
-  // Pause simulated time, so that the link points to the moment on screen.
+  // Pause playback, so that the share link points to the moment on screen.
   useEffect(() => {
     holdFor(true);
     return () => holdFor(false);
@@ -26,7 +26,7 @@ export function SharePanel() {
 
 function Share({ says: text }: { readonly says: ShareMessages }) {
   const actions = useActions();
-  // Select `slice` too, to re-render when the run's trace hash arrives just after playback stops.
+  // Subscribe to the run summary (`slice`) only to re-render when its trace hash arrives, just after playback stops.
   const {
     title: known,
     lock,

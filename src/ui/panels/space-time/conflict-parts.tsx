@@ -1,6 +1,6 @@
 /**
  * Draws rings around two conflicting operations in the space-time diagram, and a line from them to their explanation
- * below. The line goes around the plot, because inside it would look like a message.
+ * below. The line runs outside the plot, so that it is not mistaken for a message.
  */
 import { crossingOf, slantPath } from '../../../render/space-time.ts';
 import { textWidth } from '../../../render/text-width.ts';

@@ -19,11 +19,14 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** When the diagram shows the delivery failing: no later than the write's completion or the stale reply. */
+  /** When to draw the failed delivery: no later than the write's completion, and no later than the stale read's reply. */
   readonly at: Micros;
 }
 
-/** Maximum conflicts shown (the latest). Each needs its own connector, and background traffic can cause hundreds. */
+/**
+ * Only this many of the latest conflicts are drawn. Each needs its own connector line, and background traffic can cause
+ * hundreds.
+ */
 const MAX_CONFLICTS = 3;
 
 export function diagramConflicts(

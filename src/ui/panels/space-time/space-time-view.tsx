@@ -181,7 +181,7 @@ function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
   );
 }
 
-/** Tells the user that there are no new events, when the diagram is set to follow playback but is standing still. */
+/** Shows a "no new events" hint when the diagram follows playback but has nothing new to draw. */
 function IdleHint(props: ControlProps & DiagramProps) {
   const { until } = props.woven.sight;
   const follows = useStore(props.weave.store, ({ end }) => end === null);

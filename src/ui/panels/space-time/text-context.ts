@@ -10,7 +10,7 @@ export interface DiagramTextContext extends Feed {
   readonly says: SpaceTimeMessages;
 }
 
-/** The display name for `end`: a replica's index, or -(c + 1) for the client with index c. */
+/** The display name of a message's endpoint. `end` is a replica's index, or -(c + 1) for client c. */
 export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
   if (end >= 0) return places.nameOf(places.hostAt(end));
   return personName(words, scenario.clients[-1 - end]?.id ?? '');
@@ -22,7 +22,7 @@ export function shortEndName(context: DiagramTextContext, end: number): string {
   const { words, scenario, places } = context;
   const host = places.hostAt(end);
   const site = scenario.hosts.find(({ id }) => id === host)?.site ?? '';
-  // Abbreviate only a replica that is named after its site; replicas that share a site keep their full names.
+  // Only site names have a short form, so abbreviate only a replica that is named after its site.
   return endName(context, end) === placeName(words, site)
     ? shortPlaceName(words, site)
     : endName(context, end);
@@ -33,7 +33,7 @@ export type OperationsById = ReadonlyMap<number, OperationRecord>;
 export const byId = (operations: readonly OperationRecord[]): OperationsById =>
   new Map(operations.map((record) => [record.id, record]));
 
-/** Names the operation (or version) `id`. Background and unknown operations get a generic name. */
+/** Names the operation `id`, or the version that it wrote. An id not in `operations` gets a generic name. */
 export function operationNameById(
   context: DiagramTextContext,
   operations: OperationsById,

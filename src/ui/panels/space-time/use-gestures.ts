@@ -14,7 +14,7 @@ export interface Gestures {
 const TAP_TOLERANCE = 6;
 /** Zoom sensitivity: 200 pixels of wheel movement double or halve the zoom. */
 const WHEEL = 1 / 200;
-/** Minimum zoom factor to report. Smaller changes accumulate, since each report rebuilds the diagram. */
+/** Zoom changes accumulate until they reach this factor, because each zoom rebuilds the diagram. */
 const MIN_ZOOM_STEP = 1.15;
 
 interface Finger {

@@ -137,7 +137,7 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
       const { scale, woven: diagram } = picture;
       const { sight } = diagram;
       const { end }: DiagramStoreState = diagramStore.store.getState();
-      // Pan from the last requested end time, not the one on screen, since several drag events may precede a redraw.
+      // Several drag events may arrive before a redraw, so pan from the last requested view, not the drawn one.
       const ahead = end === null ? 0 : end - sight.until;
       const perPixel = sight.span / (scale.right - scale.left);
       const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(sight.until + ahead);

@@ -6,8 +6,8 @@ import type { State } from '../../../store/state/state.ts';
 type Steps = Try['steps'];
 
 /**
- * Returns the index in `done` (the demo steps performed so far) of the step whose caption should be shown. `shown` is
- * the index now shown, or -1. A caption is shown only once its step has taken effect.
+ * Returns the index of the demo step whose caption to show. It moves past `shown` (-1 for none) only once a later
+ * captioned step in `done` has taken effect.
  */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);

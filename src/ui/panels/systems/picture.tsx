@@ -89,7 +89,8 @@ interface Board {
 const HIGH = 42;
 
 /**
- * The initial value in a case study's thumbnail. For multi-step payments, this is the number of unfinished payments: 0.
+ * The initial value shown in a case study's thumbnail. For multi-step payments, that is the count of unfinished ones:
+ * 0.
  */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);

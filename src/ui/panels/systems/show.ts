@@ -144,16 +144,19 @@ function forgetLater({ app, screen }: Led): void {
   showing.set(app, { leave, hurry: null });
 }
 
-/** Restarts the scenario (undoably) if the user changed the run or played it past `until`. Returns true if so. */
+/**
+ * Restarts the scenario if the user has changed the run or played it past `until`. Returns true if it did. The restart
+ * can be undone.
+ */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // If the user has played past the demo's end, restart too, or the demo would show a "viewing the past" notice.
+  // Also restart if the user has played past the demo's end, to avoid a "viewing the past" notice.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
     run.settings.length + run.interventions.length > 0;
-  // Do not restart an unchanged run or a read-only one (`lock`). A read-only run shows a notice when it refuses the
-  // demo's first intervention.
+  // Do not restart a run that is unchanged or read-only. If it is read-only, the user gets a notice when the demo first
+  // tries to change it.
   if (!isTouched || lock !== 'none') return false;
   actions.openStage(run.scenario);
   return true;
@@ -161,7 +164,7 @@ function beginAnew({ store, actions }: App, until: number): boolean {
 
 const actionsOf = (steps: Try['steps']): Action[] => steps.flatMap(({ action }) => action ?? []);
 
-/** The first two clients that send requests in the demo, whose cards are shown. */
+/** Picks the two clients to show during a demo: the first two that send a request. */
 function actorsOf({ steps }: Try): readonly [string, string] {
   const clients = actionsOf(steps).flatMap((one) => (one.kind === 'invoke' ? [one.client] : []));
   const [first = '', second = ''] = new Set(clients);
@@ -190,7 +193,10 @@ function closeComparison({ store, actions }: App, steps: Try['steps']): void {
   if (!compares && store.getState().comparedRuns.length > 0) actions.compare([]);
 }
 
-/** Opens a side-by-side comparison with `strategy` after the demo's queued actions, so that both runs include them. */
+/**
+ * Shows the current run beside the same run under `strategy`, a named preset of settings. Waits for the demo's queued
+ * actions, so that both runs include them.
+ */
 function compareWith({ store, actions }: App, strategy: string): void {
   actions.afterActions(() => {
     const state = store.getState();

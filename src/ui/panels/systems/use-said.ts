@@ -10,8 +10,8 @@ export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
 
 /**
- * The closing summary of the given demo, or of the current run if no demo is given. Null until the metrics are
- * measured.
+ * The closing text for the demo `tried`, or for the current run if none is given. Null until the metrics that it quotes
+ * are measured.
  */
 export function useEnding(tried?: Try, wanted = true): string | null {
   const { system } = useShell();
@@ -25,7 +25,10 @@ export function useEnding(tried?: Try, wanted = true): string | null {
     .join(' ');
 }
 
-/** The playing demo's current caption or closing text. Null if there is none or its metrics are not measured yet. */
+/**
+ * The running demo's caption, or its closing text once it ends. Null if no demo text applies, or if the metrics for the
+ * closing text are not measured yet.
+ */
 export function useSaid(): string | null {
   const { system } = useShell();
   const showing = useScreen((screen) => screen.showing);

@@ -24,8 +24,8 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
 }
 
 /**
- * Pairs up identical requests that two compared runs made at different times, choosing the nearest in time. Pairs with
- * the same outcome in both runs are dropped.
+ * Pairs each request with the identical request nearest in time in the other run, and drops the pairs that had the same
+ * outcome.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
   const left = operations.filter(({ here }) => here === null);

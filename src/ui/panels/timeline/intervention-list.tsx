@@ -1,4 +1,4 @@
-/** Lists the user's interventions, with buttons that move each in time and compare the result. */
+/** Lists the user's interventions. Each can be moved earlier or later to see how the outcome changes. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Intervention, Micros, Run } from '../../../engine/index.ts';
@@ -15,8 +15,8 @@ const BY: Micros = 200_000;
 const MOST = 8;
 
 /**
- * The interventions that `run` lost when the user intervened at an earlier time and forked it. They are taken from the
- * newest branch that still has some.
+ * Returns the interventions that the user abandoned by rewinding and forking the run. They come from the newest branch
+ * that has any that `run` lacks.
  */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {

@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** While paused, a comparison of branches is hidden if it was computed for a time further than this from the playhead. */
+/** While paused, a branch comparison is shown only if it was computed for a time this close to the playhead. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({
@@ -33,8 +33,8 @@ function OtherNumbers({
   const [scenario, comparison, isCurrent] = useApp(
     useShallow((state) => {
       const comparison = state.timelineResults?.comparison ?? null;
-      // While paused, the comparison with another branch is shown only if it was computed for about the current time.
-      // During playback it is always shown, because it is about to be refreshed.
+      // While paused, show the comparison with another branch only if it was computed near the playhead. While playing,
+      // always show it, because it will soon be refreshed.
       const isCurrent =
         comparison !== null &&
         (state.playing || Math.abs(state.playhead - comparison.time) <= NEAR);

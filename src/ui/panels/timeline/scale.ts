@@ -39,7 +39,10 @@ export function evenScale(span: Micros): Scale {
   return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
 }
 
-/** The timeline never compresses this many µs before and after an intervention. `AFTER` leaves time for a reply. */
+/**
+ * The timeline compresses idle time, except for this many µs before and after each intervention. `AFTER` is long enough
+ * for a reply.
+ */
 const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
 /** On the timeline, any idle period longer than this is drawn as if it lasted only this long. */
 const QUIET: Micros = 600_000;

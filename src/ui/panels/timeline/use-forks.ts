@@ -32,7 +32,7 @@ export function useForks(context: TimelineTextContext): void {
     () =>
       app.store.subscribe((now, before) => {
         const fork = forkIn(now, before);
-        // Show no notice for a fork made by a scripted demo: the user did not cause it, and undo reverts it.
+        // Show no notice if a scripted demo branched the run: the user did not cause that, and undo reverts it.
         if (fork === null || screen.getState().showing?.over === false) return;
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });

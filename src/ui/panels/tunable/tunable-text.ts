@@ -19,7 +19,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   if (sharedAtHome === 0) return text.misses({ write, read });
   if (standIns) return text.standInsMiss({ write, read });
   if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
-  // The text says that the quorums share "at least" `shared` replicas, unless they cannot share more.
+  // The overlap cannot exceed the smaller quorum. If it equals that size, do not say "at least".
   const all = Math.min(agreement.write.need, agreement.read.need);
   const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
   return text.shares({ write, read, shared, extent });
@@ -29,8 +29,8 @@ const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
 /**
- * Names one side of a partition. If the side's hosts differ in which requests they can serve, names only the group of
- * hosts in `part`.
+ * Names a side of a partition. If its hosts differ in which requests they can serve, names only the group of hosts
+ * `part`.
  */
 function sideName(
   words: Messages,

@@ -1,4 +1,4 @@
-/** The quorum panel's model and its setters. Each setter replays the run with the same interventions. */
+/** State and setters for the quorum panel. Changing a setting replays the run with the same interventions. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { presetChanges } from '../../../store/run/presets.ts';

@@ -66,7 +66,7 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
       state.slice.lostWrites,
     ]),
   );
-  // `operations` is not a dependency: those in a violation are already finished, so they never change.
+  // `operations` is not a dependency, because the operations in a violation are finished and never change.
   const data = useMemo(
     (): WhyPanelData => ({
       all: evidenceContext(words, scenario, app.store.getState().slice.operations),
@@ -164,7 +164,10 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/** Gives each operation in a violation's proof a role: the first two conflict, the rest supplied the values read. */
+/**
+ * Labels the operations in a violation's proof. The first two are the conflicting pair; the rest wrote the values that
+ * were read.
+ */
 function rolesOf(
   strings: ProofMessages,
   { operations, must }: RunProof,

@@ -14,7 +14,10 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }
 
-/** The first index to show when Raft logs are side by side: the highest starting index, as logs may omit old entries. */
+/**
+ * The first index to show for side-by-side Raft logs. Logs may omit old entries, so this is the highest of their
+ * starting indices.
+ */
 export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));
 }

@@ -6,7 +6,7 @@ import { runShortcut } from '../../base/commands.ts';
 import type { Screen } from '../../base/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 
-/** True once a run is shown. Before that, a key would act on a placeholder that is about to be replaced. */
+/** True once a run is shown. Until then, a key press would act on a placeholder that is about to be replaced. */
 const hasRun = ({ slice, replaying }: State): boolean =>
   slice.traceHash !== '' && replaying === null;
 
@@ -36,7 +36,8 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // True if the target matches `kinds` and was not focused by a click or tap, so it handles Enter and Space itself.
+    // True if the target should handle Enter and Space itself: it matches the selector `kinds` and was not focused by a
+    // click or tap.
     const own = (kinds: string): boolean => !pointed.is(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };

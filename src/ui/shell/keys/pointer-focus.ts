@@ -1,6 +1,6 @@
 /**
- * Matches interactive controls. Clicks on them are tracked, so that a later Space does not repeat a click, such as a
- * payment.
+ * Selects the controls whose clicks are tracked. A clicked control keeps the focus, and Space must not activate it
+ * again (and, say, repeat a payment).
  */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */

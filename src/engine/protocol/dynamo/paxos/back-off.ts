@@ -1,11 +1,11 @@
-/** Paxos backoff after losing to a higher ballot. It is random, or two proposers could pre-empt each other forever. */
+/** Paxos backoff after losing to a higher ballot. A random wait keeps two proposers from duelling forever. */
 import type { Micros } from '../../../model.ts';
 import { NOT_HEARD } from '../round-trips.ts';
 import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
-/** The most rounds that a Paxos operation needs. It also caps the first backoff, measured in round durations. */
+/** The maximum number of rounds in a Paxos operation. Also caps the first backoff, in round times. */
 const ROUNDS = 4;
 
 /** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */

@@ -14,8 +14,8 @@ export function decidedReply(
 }
 
 /**
- * True if the client has made a write after `id`. The result of `id` is then gone, since `results` keeps only one per
- * client.
+ * True if the client has made a newer write than operation `id`. The result of `id` is then gone, because `results`
+ * keeps only each client's latest.
  */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);

@@ -47,15 +47,12 @@ export type PaxosMessage = Header &
       }
     /** Rejects a Prepare or Propose message, because the acceptor has already promised the higher ballot `promised`. */
     | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
-    /**
-     * `missed` is a committed proposal that the acceptor may lack and must apply before it reads. Null if there is
-     * none.
-     */
+    /** `missed`, if not null, is a committed proposal that the acceptor may lack and must apply before reading. */
     | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
     | { readonly kind: 'paxos-accepted' }
-    /** `acceptor` is false for a replica in another region under LOCAL_SERIAL, which only stores the version. */
+    /** Under LOCAL_SERIAL, a replica in another region gets `acceptor: false` and only stores the version. */
     | {
         readonly kind: 'paxos-commit';
         readonly proposal: WritingProposal;

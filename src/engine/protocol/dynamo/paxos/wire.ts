@@ -27,8 +27,8 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
 }
 
 /**
- * True if the receiver stores the version in this message. Commits are stored, and so are missed commits piggybacked on
- * reads; proposals are not.
+ * True if the receiver stores the version in this message. It stores a commit, including a missed commit that is
+ * piggybacked on a read, but never a proposal.
  */
 export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';

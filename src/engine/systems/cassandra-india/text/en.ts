@@ -1,5 +1,4 @@
 export const text = {
-  // The case study's name, demo captions and closing sentences.
   name: 'Cassandra in three cities',
   about:
     'Nine replicas and ten consistency levels: who is answered, how fast, and which level protects a balance.',
