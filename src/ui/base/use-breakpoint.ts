@@ -11,5 +11,7 @@ export function useBreakpoint(name: keyof typeof BREAKPOINTS): boolean {
     },
     [name],
   );
-  return useSyncExternalStore(subscribe, () => matchMedia(BREAKPOINTS[name]).matches);
+  const matches = () => matchMedia(BREAKPOINTS[name]).matches;
+  // The first frame is rendered during the build, where there is no window.
+  return useSyncExternalStore(subscribe, matches, () => false);
 }
