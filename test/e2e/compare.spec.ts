@@ -3,8 +3,8 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as says } from '../../src/i18n/compare/en.ts';
 import { personName } from '../../src/i18n/names.ts';
 import { expectAccessible } from './steps/axe.ts';
-import { CATALOGUES } from './steps/languages.ts';
-import { openRun, runOf } from './run-by-link.ts';
+import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import { fragmentOf, openRun, runOf } from './run-by-link.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import { smallText } from './steps/small-text.ts';
@@ -214,6 +214,25 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
   const box = await parts[0]!.boundingBox();
   expect(box?.height).toBeGreaterThan(200);
   expect(await layoutDefects(page)).toEqual([]);
+});
+
+test('on a phone, the figures of three compared runs line up even if one verdict wraps @prove', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await presetLanguage(page, 'hi', true);
+  const compare = [runOf('ap'), runOf('tunable')];
+  await page.goto(`./#${fragmentOf(runOf('cp'), 3_900_000, { compare })}`);
+  await expect(page.locator('.lanes-ends .lane-verdict[data-grade=good]')).toHaveCount(2);
+  await expect(page.locator('.lanes-ends .lane-verdict[data-grade=bad]')).toHaveCount(1);
+  const tops = await page
+    .locator('.lanes-ends > li')
+    .evaluateAll((runs) =>
+      runs.map((run) =>
+        [...run.querySelectorAll('dd')].map((dd) => dd.getBoundingClientRect().top),
+      ),
+    );
+  expect(tops).toEqual([tops[0], tops[0], tops[0]]);
 });
 
 test('on a small screen, a swipe or a button switches between two compared runs @touch-only @prove', async ({
