@@ -98,7 +98,7 @@ test('outside the guided intro, a presentation remote steps forward and back thr
   await expect(on.chip({ page }, 'south')).toHaveCount(0);
   await page.locator('.toast').getByRole('button', { name: words.bar.undo }).click();
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  await page.getByRole('button', { name: 'Leave room view' }).click();
+  await page.getByRole('button', { name: 'Stop presenting' }).click();
   await expect(page.locator('html[data-room]')).toHaveCount(0);
 });
 

@@ -307,7 +307,7 @@ describe('the guided intro’s closing screen', () => {
     playThrough(house);
     await screen.findByRole('dialog');
     click('Show it to a room');
-    const leave = await find.button('Leave room view');
+    const leave = await find.button('Stop presenting');
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true, sound: true });
     fireEvent.click(leave);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: false, sound: false });

@@ -10,7 +10,7 @@ vi.setConfig({ testTimeout: 240_000 });
 /** Enters presenter view by pressing PageDown, as a presentation remote does. */
 async function enter(house: RenderedApp): Promise<void> {
   press('PageDown');
-  await find.button('Leave room view');
+  await find.button('Stop presenting');
   house.settle();
 }
 
@@ -81,7 +81,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
     walk(house);
-    click('Leave room view');
+    click('Stop presenting');
     expect(house.state()).toMatchObject({ openingStep: 'end', led: false });
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
@@ -199,7 +199,7 @@ it('PageDown does not enter presenter view if the timeline has focus, Ctrl is he
   press('PageDown');
   expect(full).toHaveBeenCalledOnce();
   Reflect.deleteProperty(document.documentElement, 'requestFullscreen');
-  await find.button('Leave room view');
+  await find.button('Stop presenting');
 });
 
 it('presenter view advances with the Next button and exits on browser Back @prove', async () => {
@@ -218,7 +218,7 @@ it('presenter view advances with the Next button and exits on browser Back @prov
   // Go back twice, because a Back left pending by an earlier test may consume the first popstate event.
   back();
   back();
-  expect(screen.queryByRole('button', { name: 'Leave room view' })).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Stop presenting' })).toBeNull();
   expect(house.state().led).toBe(false);
 });
 

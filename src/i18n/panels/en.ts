@@ -95,7 +95,7 @@ const written = (it: ValueNounsEn) => ({
       back: 'back to the one before',
       dark: 'dark screen; any key brings it back',
       again: 'start again',
-      leave: 'leave room view',
+      leave: 'stop presenting',
     },
     names: { space: 'Space', enter: 'Enter', escape: 'Esc', home: 'Home' },
   },

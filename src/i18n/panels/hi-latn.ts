@@ -95,7 +95,7 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       back: 'usse pehle wala event',
       dark: 'screen kaali; kisi bhi key se wapas',
       again: 'phir shuru se',
-      leave: 'room view band kijiye',
+      leave: 'presenter view band kijiye',
     },
     names: { space: 'Space', enter: 'Enter', escape: 'Esc', home: 'Home' },
   },

@@ -90,7 +90,7 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       back: 'उससे पहले वाला इवेंट',
       dark: 'स्क्रीन काली; किसी भी बटन से वापस',
       again: 'फिर शुरू से',
-      leave: 'रूम व्यू बंद कीजिए',
+      leave: 'प्रेज़ेंटर व्यू बंद कीजिए',
     },
     names: { space: 'Space', enter: 'Enter', escape: 'Esc', home: 'Home' },
   },

@@ -4,7 +4,7 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const written = (it: ValueNounsEn) => ({
-  leave: 'Leave room view',
+  leave: 'Stop presenting',
   again: 'Started again.',
   begins: 'It begins here.',
   next: {
