@@ -160,7 +160,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** With `op: 'times'`, names a metric whose `price` is multiplied in as well. */
+      /** With `op: 'times'`, names a metric whose `price` replaces the last operand. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

@@ -23,7 +23,7 @@ export const LIMITS = {
   timer: 3_600_000_000,
   /** Shortest timer or gap between client requests, in microseconds. Less would flood the event queue. */
   timerMin: 1_000,
-  /** Maximum playback time in microseconds, unless the scenario itself is longer. */
+  /** The simulated time, in microseconds, at which the page stops playing a run. */
   played: 600_000_000,
   /** Maximum total number of operations that the workloads may generate in a run of maximum length. */
   operations: 1_000_000,
