@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { builtIn, writtenScenario } from '../../src/engine/index.ts';
 import type { Scenario, Setting } from '../../src/engine/index.ts';
 import { merging as played } from '../../src/engine/systems/merging/scenario.ts';
-import { runOfDraft, problemsOf } from '../../src/store/editor/draft.ts';
+import { builtInDraft, runOfDraft, problemsOf } from '../../src/store/editor/draft.ts';
 import { LISTS, renameEntity, removeEntity } from '../../src/store/editor/edits.ts';
-import { syncStrategyIndexes } from '../../src/store/editor/strategies.ts';
+import { syncStrategyPaths } from '../../src/store/editor/strategies.ts';
 import {
   withHosts,
   withServiceName,
@@ -142,7 +142,7 @@ test('when the scenario editor moves an item in its list, a setting path such as
     },
   };
   const paths = (after: Scenario): readonly string[] =>
-    (syncStrategyIndexes(draft, after).strategies?.['later'] ?? []).map(({ path }) => path);
+    (syncStrategyPaths(draft, after).strategies?.['later'] ?? []).map(({ path }) => path);
   const own = paths(draft);
   expect(own).toEqual(draft.strategies!['later']!.map(({ path }) => path));
   expect(paths(removeEntity(draft, 'client', 'meera'))[0]).toBe(`clients.${client - 1}.deadline`);
@@ -155,4 +155,18 @@ test('when the scenario editor moves an item in its list, a setting path such as
   expect(paths(removeEntity(draft, 'client', 'kabir'))).toEqual(own.slice(1));
   const hosts = ['mumbai-1', 'bengaluru-1'];
   expect(paths(withHosts(draft, 'shared', hosts))[2]).toBe('services.shared.hosts.1');
+});
+
+test('removing a timeline event, or the host that it needs, removes the strategies’ settings for that event', () => {
+  const draft = builtInDraft('migration')!;
+  const settingsFor = ({ strategies = {} }: Scenario, id: string): Setting[] =>
+    Object.values(strategies).flatMap((all) => all.filter(({ path }) => path.includes(`.${id}.`)));
+  expect(settingsFor(draft, 'open-new')).not.toEqual([]);
+  const timeline = draft.timeline.filter(({ id }) => id !== 'open-new');
+  for (const edited of [{ ...draft, timeline }, removeEntity(draft, 'host', 'hyderabad')]) {
+    const next = syncStrategyPaths(draft, edited);
+    expect(settingsFor(next, 'open-new')).toEqual([]);
+    expect(settingsFor(next, 'close-old')).toEqual(settingsFor(draft, 'close-old'));
+    expect(problemsOf(next)).toEqual([]);
+  }
 });

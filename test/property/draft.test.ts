@@ -28,6 +28,7 @@ import {
   withoutService,
   withoutWallet,
 } from '../../src/store/editor/services.ts';
+import { syncStrategyPaths } from '../../src/store/editor/strategies.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
@@ -125,10 +126,11 @@ test('removing or renaming an entity in a scenario draft leaves no dangling refe
       const items = draft[LISTS[what]];
       const id = items[at % Math.max(1, items.length)]?.id;
       if (id === undefined) continue;
-      draft =
+      const edited =
         to === null
           ? removeEntity(draft, what, id)
           : renameEntity(draft, what, id, `${to}-${step}`);
+      draft = syncStrategyPaths(draft, edited);
       const left = problemsOf(draft).filter(({ kind }) => !TOLERATED.test(kind));
       expect(left).toEqual([]);
     }

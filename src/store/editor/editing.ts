@@ -7,7 +7,7 @@ import { syncCutSides } from './cuts.ts';
 import { saveScenarioDraft, loadScenarioDraft } from './draft-storage.ts';
 import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity } from './names.ts';
-import { syncStrategyIndexes } from './strategies.ts';
+import { syncStrategyPaths } from './strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
 import type { Listed, Unfolded, Unfolding } from './unfolded.ts';
 import { draftFromRun, problemsOf, smallDraft } from './draft.ts';
@@ -57,7 +57,7 @@ export const editorProblems = ({ draft, strays }: DraftRevision): readonly Probl
 const pageOf = ({ draft, strays }: DraftRevision): DraftRevision => ({ draft, strays });
 
 const syncReferences = (before: Scenario, after: Scenario): Scenario =>
-  syncStrategyIndexes(before, syncCutSides(before, after));
+  syncStrategyPaths(before, syncCutSides(before, after));
 
 function countRemoved(item: string, before: Scenario, after: Scenario): RemovedCounts {
   const gone = LISTED.map((list) => {

@@ -230,11 +230,16 @@ function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown
   return left && [String(now), ...left];
 }
 
-export function syncStrategyIndexes(before: Scenario, after: Scenario): Scenario {
+/** After any edit, updates the list indexes in the strategies' paths, and drops settings of removed timeline events. */
+export function syncStrategyPaths(before: Scenario, after: Scenario): Scenario {
+  const gone = new Set(before.timeline.flatMap(({ id }) => id ?? []));
+  for (const { id = '' } of after.timeline) gone.delete(id);
   const named = Object.values(after.strategies ?? {}).flat();
-  if (!named.some(({ path }) => /\.\d+(\.|$)/.test(path))) return after;
+  if (gone.size === 0 && !named.some(({ path }) => /\.\d+(\.|$)/.test(path))) return after;
   return mapStrategySettings(after, ({ path, value }) => {
-    const now = pathAfterEdit(path.split('.'), before, after);
+    const steps = path.split('.');
+    if (steps[0] === 'timeline' && gone.has(steps[1]!)) return [];
+    const now = pathAfterEdit(steps, before, after);
     return now ? [{ path: now.join('.'), value }] : [];
   });
 }
