@@ -79,6 +79,14 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
     [{ path: 'clients.0.host', value: 'nowhere' }],
     { kind: 'unknown-reference', path: 'strategies.odd.0.value' },
   ],
+  [
+    'an invalid value in place of another invalid one',
+    [
+      { path: 'services.boards.read', value: 'MOST' },
+      { path: 'services.boards.read', value: 'SOME' },
+    ],
+    { kind: 'wrong-type', path: 'strategies.odd.1.value' },
+  ],
 ])(
   'if a scenario’s strategy (a named preset of settings) sets %s, validation fails and reports the field’s path',
   (_, odd, problem) => {

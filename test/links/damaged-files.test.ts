@@ -101,7 +101,9 @@ const inOneField: fc.Arbitrary<Damaged> = fc
     if (how === 'drop') {
       if (Array.isArray(parent)) parent.splice(Number(name), 1);
       else delete parent[name];
-      return { text: JSON.stringify(draft), at };
+      // A strategy's settings depend on each other, so after one is dropped the error may name another.
+      const isSetting = path[0] === 'strategies' && path.length === 3;
+      return { text: JSON.stringify(draft), at: isSetting ? path.slice(0, -1).join('.') : at };
     }
     if (how === 'twice' && Array.isArray(parent)) {
       parent.push(parent[Number(name)]);

@@ -3,6 +3,7 @@ import type { ValidationFailure } from '../validation/checks.ts';
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { assign, valueAt } from './assign.ts';
+import { isSameRunPart } from './same.ts';
 import type { Run, Scenario, Setting, TimelineEntry } from './types.ts';
 
 /** Path of the run setting that selects a strategy (a named preset of settings). It is not a field of the scenario. */
@@ -85,9 +86,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Blame the setting that follows the longest valid prefix of the list, because a later setting may fix an earlier
-    // error.
-    const at = settings.findLastIndex((_, before) => !wrongWith(before));
+    // Blame the last setting that introduces this problem. Other problems on the way are fixed by later settings.
+    const at = settings.findLastIndex((_, before) => !isSameRunPart(wrongWith(before), wrong));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }
   return null;
