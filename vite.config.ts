@@ -37,7 +37,7 @@ const config: ViteUserConfig = {
   },
   test: {
     // Timeouts are long so that tests pass on a busy machine. Performance tests count work, not elapsed time.
-    testTimeout: 180_000,
+    testTimeout: process.env['PROVE'] ? 900_000 : 180_000,
     hookTimeout: 180_000,
     // Use all cores: Vitest's default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
