@@ -70,6 +70,17 @@ it('every kind of event can be selected in the scenario editor’s timeline, and
   expect(draft().timeline).toHaveLength(1);
 });
 
+it('changing the kind of a timeline event keeps its id, and the strategies that refer to it @prove', async () => {
+  const { panel, editor, draft } = await renderEditor();
+  unfold(panel, en.sections.timeline);
+  click(en.add.act, panel);
+  const strategies = { calm: [{ path: 'timeline.outage.off', value: true }] };
+  const timeline = [{ ...draft().timeline[0]!, id: 'outage' }];
+  act(() => editor.edit(null, (now) => ({ ...now, timeline, strategies })));
+  change(within(panel).getByLabelText(en.fields.act), 'crash');
+  expect(draft()).toMatchObject({ timeline: [{ kind: 'crash', id: 'outage' }], strategies });
+});
+
 it('in the scenario editor, a forced failover’s delay can be set and cleared, and a leadership transfer has no delay field @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);

@@ -232,13 +232,14 @@ function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown
 
 /** After any edit, updates the list indexes in the strategies' paths, and drops settings of removed timeline events. */
 export function syncStrategyPaths(before: Scenario, after: Scenario): Scenario {
-  const gone = new Set(before.timeline.flatMap(({ id }) => id ?? []));
-  for (const { id = '' } of after.timeline) gone.delete(id);
   const named = Object.values(after.strategies ?? {}).flat();
-  if (gone.size === 0 && !named.some(({ path }) => /\.\d+(\.|$)/.test(path))) return after;
+  if (!named.some(({ path }) => /^timeline\.|\.\d+(\.|$)/.test(path))) return after;
+  const hasEvent = ({ timeline }: Scenario, step: string): boolean =>
+    timeline.some(({ id }) => id !== undefined && matchesId(step, id));
   return mapStrategySettings(after, ({ path, value }) => {
     const steps = path.split('.');
-    if (steps[0] === 'timeline' && gone.has(steps[1]!)) return [];
+    const [list, step = ''] = steps;
+    if (list === 'timeline' && hasEvent(before, step) && !hasEvent(after, step)) return [];
     const now = pathAfterEdit(steps, before, after);
     return now ? [{ path: now.join('.'), value }] : [];
   });
