@@ -87,6 +87,15 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
     ],
     { kind: 'wrong-type', path: 'strategies.odd.1.value' },
   ],
+  [
+    'an unknown name, then makes and corrects another mistake',
+    [
+      { path: 'clients.0.host', value: 'nowhere' },
+      { path: 'services.boards.read', value: 'MOST' },
+      { path: 'services.boards.read', value: 'ONE' },
+    ],
+    { kind: 'unknown-reference', path: 'strategies.odd.0.value' },
+  ],
 ])(
   'if a scenario’s strategy (a named preset of settings) sets %s, validation fails and reports the field’s path',
   (_, odd, problem) => {

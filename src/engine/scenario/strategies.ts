@@ -86,8 +86,10 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Blame the last setting that introduces this problem. Other problems on the way are fixed by later settings.
-    const at = settings.findLastIndex((_, before) => !isSameRunPart(wrongWith(before), wrong));
+    // A later setting may fix an earlier error. So skip the longest valid prefix of the list, and blame the first
+    // setting after it that produces this problem.
+    const valid = settings.findLastIndex((_, before) => !wrongWith(before));
+    const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }
   return null;
