@@ -31,9 +31,9 @@ const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
 
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 
-const nameOf = (step: DemoStep, { run }: State): string =>
+const nameOf = (step: DemoStep, { run, scenario }: State): string =>
   step.kind === 'try'
-    ? `try ${step.id}`
+    ? `try ${scenario.name} ${step.id}`
     : `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
 
 export function nextDemoStep(
