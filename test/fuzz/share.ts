@@ -18,6 +18,9 @@ export interface ShardResult {
   readonly grown: number;
 }
 
+/** Work may grow in proportion to an input's length, so for a longer input it is counted per this many characters. */
+const WORK_UNIT = 40_000;
+
 const [name, from, to, measured] = process.argv.slice(2);
 const { damaged, answer } = READERS[name as ReaderName];
 const [first, end] = [Number(from), Number(to)];
@@ -64,7 +67,7 @@ async function mostWork(seeds: number): Promise<ShardResult['work']> {
     } catch {
       // Ignore the error here: the main loop below reports this input as a crash.
     }
-    const most = await entered(session);
+    const most = (await entered(session)) / Math.max(1, text.length / WORK_UNIT);
     if (most > work.most) work = { most, seed };
   }
   await session.post('Profiler.stopPreciseCoverage');
