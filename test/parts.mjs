@@ -1,5 +1,5 @@
 /**
- * The parts of `npm run prove`, each meant to take at most 15 minutes on two slow cores. A part lists what
+ * The parts of `npm run prove`, most of which take under 15 minutes on two slow cores. A part lists what
  * it runs; test/architecture/parts.test.ts checks that together they run everything once.
  */
 
