@@ -3,6 +3,7 @@ import { plural } from '../format.ts';
 export const en = {
   title: 'Blocks',
   key: { confirmed: 'confirmed', unconfirmed: 'not yet confirmed', writes: 'holds payments' },
+  confirmations: (n: number) => `${n}+ confirmations`,
   everybody: 'All replicas',
   height: (n: number) => `height ${n}`,
   votes: (p: { have: number; need: number }) => `${p.have} of ${p.need} votes`,

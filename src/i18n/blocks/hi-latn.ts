@@ -4,6 +4,7 @@ import type { BlockMessages } from './en.ts';
 export const hiLatn: BlockMessages = {
   title: 'Blocks',
   key: { confirmed: 'confirmed', unconfirmed: 'abhi confirm nahi', writes: 'ismein payments hain' },
+  confirmations: (n) => `${n}+ confirmations`,
   everybody: 'Saare replicas',
   height: (n) => `height ${n}`,
   votes: (p) => `${p.need} mein se ${p.have} votes`,

@@ -125,6 +125,7 @@ export function BlockStrip({
     return titleOf(says, name, lane, slice);
   });
   const confirmed = Math.max(0, ...lanes.map((lane) => lane.confirmed));
+  const depth = alone && alone.confirmed > 0 ? alone.height - alone.confirmed + 1 : 1;
   const fork = lanes.length > 1 && trunk.at(-1);
   return (
     <div
@@ -135,7 +136,9 @@ export function BlockStrip({
     >
       <p className="blocks-key">
         <b>{says.title}</b>
-        <span data-state="confirmed">{says.key.confirmed}</span>
+        <span data-state="confirmed">
+          {depth > 1 ? says.confirmations(depth) : says.key.confirmed}
+        </span>
         <span data-state="unconfirmed">{says.key.unconfirmed}</span>
         <span data-writes="">{says.key.writes}</span>
       </p>
