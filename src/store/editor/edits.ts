@@ -1,4 +1,4 @@
-/** Edits to a draft scenario, each returning a copy. Renames and removals cascade, so no reference dangles. */
+/** Edits to a draft scenario, each returning a copy. Renaming or removing an item also updates what names it. */
 import { withRenamedInSystem } from '../../engine/internal.ts';
 import { parseSetPath, setPath } from '../../engine/index.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../engine/index.ts';

@@ -42,7 +42,7 @@ export const hiLatn: AnswerMessages = {
     refusedBy: (p) => `${p.place} ne mana kiya`,
     declined: 'Declined',
     onlyLeft: (p) => `sirf ${rupees(p.left)} bache hain`,
-    undone: 'Reversed',
+    undone: 'Palat gaya',
     wasConfirmed: 'pehle confirm hua tha',
     pending: 'Pending',
     pendingPay: 'hua ya nahi, pata nahi',
