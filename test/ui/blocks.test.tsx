@@ -66,7 +66,8 @@ it('the blockchain view has a separate row for each isolated group of replicas, 
 });
 
 it('the UI shows block heights, votes and undone payments, and the inspector shows a replica’s blocks and votes @prove', async () => {
-  const house = await renderApp({ free: true, map: <LiveMap /> });
+  const device = { hardwareConcurrency: 2 };
+  const house = await renderApp({ free: true, map: <LiveMap />, device });
   const { actions } = house;
   const playTo = (seconds: number): void => {
     act(() => actions.play(true));
@@ -80,6 +81,8 @@ it('the UI shows block heights, votes and undone payments, and the inspector sho
   await screen.findByRole('img', {
     name: /^Blocks\. Delhi: height \d+\. Mumbai, Bengaluru: height \d+$/,
   });
+  expect(screen.getByText('6+ confirmations')).toBeInTheDocument();
+  await screen.findByRole('checkbox', { name: 'Raft, dashed' });
   act(() => actions.inspect('delhi-2'));
   house.until(({ inside }) => inside !== null);
   await screen.findByRole('table', { name: 'Newest blocks' });
@@ -93,6 +96,7 @@ it('the UI shows block heights, votes and undone payments, and the inspector sho
   await screen.findByRole('img', {
     name: 'Blocks. Delhi: 3 of 5 votes. Mumbai, Bengaluru: 4 of 5 votes',
   });
+  expect(screen.queryByText(/confirmations$/)).toBeNull();
   expect(screen.getAllByText('requests are waiting')).toHaveLength(2);
   const votes = await screen.findByRole('table', { name: 'Votes of this round' });
   expect(votes.textContent.match(/nil/g)).toHaveLength(3);

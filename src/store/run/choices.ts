@@ -78,6 +78,12 @@ export function comparedChoices(record: SystemRecord | undefined, scenario: Scen
   return choicesOf(record, ids, scenario);
 }
 
+/** The option that selects `mode` and changes nothing else, if there is one. */
+export const optionForMode = (control: Control, scenario: Scenario, mode: Mode) =>
+  control.options.find(({ settings }) =>
+    isSameRunPart(settings, [{ path: modePath(scenario), value: mode }]),
+  );
+
 export function slidersOf(record: ShownRecord, scenario: Scenario): Control[] {
   const { scenario: base, original } = record;
   const sliders = viewIn(record, scenario)?.sliders ?? record.sliders ?? [];

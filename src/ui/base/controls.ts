@@ -1,5 +1,12 @@
 import { useEffect, useMemo } from 'react';
-import { changesTo, comparedChoices, optionInForce, slidersOf } from '../../store/run/choices.ts';
+import type { Mode } from '../../engine/index.ts';
+import {
+  changesTo,
+  comparedChoices,
+  optionForMode,
+  optionInForce,
+  slidersOf,
+} from '../../store/run/choices.ts';
 import type { Chosen, Control, ControlOption } from '../../store/run/choices.ts';
 import { currentMode } from '../../store/run/main-service.ts';
 import type { App } from '../../store/state/app.ts';
@@ -59,6 +66,16 @@ export function useComparedChoices(): Control {
   const record = useShell().system?.record;
   const scenario = useApp((state) => state.scenario);
   return useMemo(() => comparedChoices(record, scenario), [record, scenario]);
+}
+
+/** Names a mode as its button does. For example, the ledgers case study calls CP "Raft". */
+export function useModeName(mode: Mode | undefined): string | undefined {
+  const shell = useShell();
+  const choices = useComparedChoices();
+  const scenario = useApp((state) => state.scenario);
+  if (!mode) return undefined;
+  const option = optionForMode(choices, scenario, mode) ?? { id: mode, mode, settings: [] };
+  return labelOf(shell, choices, option).name;
 }
 
 export interface RunName {

@@ -1,11 +1,12 @@
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { useActions, useApp, useMessages } from './context.ts';
+import { useActions, useApp } from './context.ts';
+import { useModeName } from './controls.ts';
 
 export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) => string }) {
-  const { rules } = useMessages();
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
+  const name = useModeName(mode);
   // Hide the switch if it is on but there is no other mode to show, unless it has focus.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
@@ -18,7 +19,7 @@ export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) 
         onFocus={() => setFocus(true)}
         onBlur={() => setFocus(false)}
       />
-      {props.label(mode ? { mode: rules[mode].term } : {})}
+      {props.label(name ? { mode: name } : {})}
     </label>
   );
 }

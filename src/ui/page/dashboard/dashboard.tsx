@@ -7,7 +7,8 @@ import { latestPartition } from '../../../engine/index.ts';
 import { currentMode, isVoted } from '../../../store/run/main-service.ts';
 import { wholeSeconds } from '../../../i18n/format.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useActions, useApp } from '../../base/context.ts';
+import { useModeName } from '../../base/controls.ts';
 import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Replaying } from '../../base/replaying.tsx';
 import { SECOND } from '../../../engine/internal.ts';
@@ -29,7 +30,6 @@ const LAG_ALLOWED: Micros = 1.5 * SECOND;
 const LABEL_WIDTH = { tick: 12, partition: 30 };
 
 function useView(messages: DashboardMessages): DashboardView {
-  const { rules } = useMessages();
   const [scenario, metrics, other, frontier, speed, isOrdered] = useApp(
     useShallow((state) => [
       (state.replayed ?? state).scenario,
@@ -40,6 +40,7 @@ function useView(messages: DashboardMessages): DashboardView {
       isVoted(currentMode(state)),
     ]),
   );
+  const name = useModeName(other?.mode) ?? '';
   return useMemo(() => {
     // `other` is the same run simulated in another mode. `lead` is how far it is ahead of the displayed run, in
     // playback time (negative if behind).
@@ -50,12 +51,10 @@ function useView(messages: DashboardMessages): DashboardView {
       scenario,
       metrics,
       isOrdered,
-      other: isDrawn
-        ? { name: rules[other.mode].term, metrics: other.metrics, isBehind: lead < -LAG_ALLOWED }
-        : null,
+      other: isDrawn ? { name, metrics: other.metrics, isBehind: lead < -LAG_ALLOWED } : null,
       x: scaleLinear([0, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
     };
-  }, [messages, scenario, metrics, other, frontier, speed, isOrdered, rules]);
+  }, [messages, scenario, metrics, other, frontier, speed, isOrdered, name]);
 }
 
 export function Dashboard({ says: messages }: { readonly says: DashboardMessages }) {

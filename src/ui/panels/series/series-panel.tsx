@@ -9,6 +9,7 @@ import { count, shortTime, wholeSeconds } from '../../../i18n/format.ts';
 import { loadDashboard } from '../../../i18n/catalogues.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useModeName } from '../../base/controls.ts';
 import { RowTable } from '../../base/facts.tsx';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
@@ -65,6 +66,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
   const other = useApp((state) =>
     state.showOtherMode && !state.replayed ? state.otherMode : null,
   );
+  const otherName = useModeName(other?.mode);
   const [rows, setRows] = useState(ROWS);
   if (metrics.seconds.length === 0) return <p>{text.table.empty}</p>;
   const { availability, consistency, latency } = text;
@@ -73,7 +75,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
     const others = other && same && cellsOf(words, scenario, other.metrics, same);
     return cellsOf(words, scenario, metrics, second).map((cell, column) => (
       <>
-        {cell} {others && <small>{`${words.rules[other.mode].term}: ${others[column]}`}</small>}
+        {cell} {others && <small>{`${otherName}: ${others[column]}`}</small>}
       </>
     ));
   };
