@@ -5,7 +5,7 @@
 
 const SWARM_RUNS = 5000;
 
-/** Splits tests into two parts by title, so that a slow file, which uses only one core, can run as two jobs. */
+/** Splits a slow test file into two jobs by test title, because one job uses only one core. */
 const byTitle = (paths, titles, matching, others) => ({
   [matching]: { paths, titles },
   [others]: { paths, titles: `^(?!.*${titles})` },

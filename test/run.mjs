@@ -159,7 +159,7 @@ function unitTests({ paths, titles }) {
 
 function coverage() {
   heading('branch coverage of the engine');
-  // Measure coverage without PROVE: code that only long runs reach counts as uncovered.
+  // Run the random tests at their normal size (no PROVE), so code that only long runs reach counts as uncovered.
   count(run('npm', ['run', '--silent', 'coverage'], { PROVE: '' }));
 }
 

@@ -2,8 +2,8 @@
 import type { Rolldown } from 'vite';
 
 /**
- * The startup chunk: the static imports of `main.tsx`. The engine and d3 are left out so that only the parts in use are
- * loaded. The service worker is a separate entry.
+ * The startup chunk: the static imports of `main.tsx`, except the service worker (a separate entry). The engine and d3
+ * are also left out, so that only the parts in use are loaded.
  */
 export const FIRST_LOAD: Rolldown.CodeSplittingGroup = {
   name: 'first',

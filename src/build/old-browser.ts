@@ -5,8 +5,8 @@ import type { Plugin } from 'vite';
 const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
- * A script that removes the old-browser notice if ES2023 (`toSorted`) and the required CSS are supported. It tests the
- * CSS feature that each browser added last: `color-mix()` in Chrome, `:has()` in Firefox, `lh` in Safari.
+ * A script that removes the old-browser notice in new browsers. It tests ES2023 and the required CSS feature that each
+ * browser added last: `color-mix()` (Chrome), `:has()` (Firefox), `lh` (Safari).
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');

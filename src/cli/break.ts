@@ -67,8 +67,8 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // An outage fails the command only if it was the search's sole goal, because cutting enough links causes an outage in
-  // any consistent system.
+  // Enough cut links cause an outage in any consistent system, so an outage fails the command only if it was the sole
+  // goal.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

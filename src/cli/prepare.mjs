@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 const root = realpathSync(fileURLToPath(new URL('../../', import.meta.url)));
 const { env } = process;
 const isGlobal = env.npm_config_global === 'true' || env.npm_config_location === 'global';
-/** True if running in the temporary folder into which npm clones a git URL. */
+/** True if this is the temporary clone that npm makes when it installs from a git URL. */
 const isNpmClone = basename(root).startsWith('git-clone');
 
 /** True if `prepare` was triggered only by installing this repository's dependencies, so no build is needed. */

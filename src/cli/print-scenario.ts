@@ -18,8 +18,8 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Adds or removes the current mode in each invariant's `promisedIn` (the modes that guarantee it), because the run's
- * settings can change what that mode guarantees.
+ * Updates whether each invariant is listed as guaranteed in the run's mode (`promisedIn`), since the run's settings can
+ * change that.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

@@ -71,7 +71,7 @@ export interface RunReport extends Findings {
     readonly violationsByCause: Readonly<Record<CauseKind, number>>;
     readonly staleReads: number;
     readonly lostWrites: number;
-    /** `unknown` means that replicas differ but have lacked the time or connectivity to converge. */
+    /** `unknown` if replicas differ but have not yet had the time or connectivity to converge. */
     readonly eventual: Verdict;
     readonly converged: 0 | 1;
     readonly convergedAtMs: number | null;

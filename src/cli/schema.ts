@@ -9,7 +9,7 @@ import {
 } from '../i18n/cli/schema.ts';
 
 type Node = Record<string, unknown>;
-/** The JSON Schema converter names the recursive latency definition `0`; we rename it to `latency`. */
+/** The generated JSON Schema names the recursive latency definition `0`. It is renamed to `latency`. */
 const LATENCY = { numbered: '0', named: 'latency' } as const;
 
 /** The text of `public/scenario.schema.json`. */
@@ -17,7 +17,7 @@ export function scenarioJsonSchema(): string {
   // The JSON Schema omits cross-field and custom checks; only the engine enforces them.
   const { $schema, $defs, ...root } = toJsonSchema(scenarioSchema, {
     target: 'draft-2020-12',
-    // Describe the input, where a time may have a unit, not the parsed microseconds.
+    // Describe scenarios as written, where a time may have a unit, not as parsed into microseconds.
     typeMode: 'input',
     ignoreActions: ['check', 'finite'],
   }) as Node;

@@ -22,7 +22,7 @@ export interface SwarmRequest {
   readonly profile: Profile;
   readonly from: number;
   readonly runs: number;
-  /** If set, check only this property: the one that the injected bug violates. */
+  /** If set, check only this property. Used for the property that an injected bug should violate. */
   readonly only: string | undefined;
   /** Whether to build a share link to the first failing run. This is slow, because the run is shrunk first. */
   readonly links: boolean;

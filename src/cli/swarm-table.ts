@@ -17,8 +17,7 @@ interface Row {
 }
 
 /**
- * Builds a table that shows whether each injected bug is caught within `runs` seeds, and whether `runs` seeds pass
- * without the bug.
+ * Tabulates, for each injected bug, whether it is caught within `runs` seeds and whether as many seeds pass without it.
  */
 export async function bugTable(
   bugs: readonly Bug[],

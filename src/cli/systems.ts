@@ -111,7 +111,7 @@ export async function systems(
   };
 }
 
-/** The default label of an expected result (claim): the metric's name, then the configuration it is measured in. */
+/** The default label of a case study's expected result: the metric's name, then the run's configuration. */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,

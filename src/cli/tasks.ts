@@ -18,7 +18,7 @@ const open: OpenTaskWorker = (hear, died) => {
   };
 };
 
-/** Resolves to the tasks' results in the order of `inputs`. `progress` formats the count so far for a terminal. */
+/** Returns the results in the order of `inputs`. `progress` turns the count done so far into a status line. */
 export async function runTasks<Name extends TaskName>(
   name: Name,
   inputs: readonly TaskInput<Name>[],

@@ -13,8 +13,8 @@ interface Share<Input> {
 }
 
 /**
- * Creates a function that runs `work` on worker threads and returns the results in order. Call `onThreads` last in a
- * module, because each worker does all its work inside that call.
+ * Returns a function that runs `work` on worker threads, with results in order. Call `onThreads` at the end of its
+ * module: on a worker thread, the call itself does all the work.
  */
 export function onThreads<Input, Result>(
   role: string,

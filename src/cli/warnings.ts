@@ -58,7 +58,7 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Turn `--as-shipped` off here, so that only the consistency levels set by the scenario cause a warning.
+  // Ignore `--as-shipped`, so that only levels set by the scenario itself cause a warning.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

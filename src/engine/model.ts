@@ -127,7 +127,7 @@ export interface Request {
   readonly id: OperationId;
   readonly client: ClientId;
   readonly op: Operation;
-  /** The key's content as the client last saw it, if any. Used by operations specific to a data type (`act`). */
+  /** The key's content as the client last saw it. Needed for relative edits, such as inserting into text. */
   readonly shown?: Content;
   /** For a read: the highest log position that the client's session has seen (`Reply.position`). */
   readonly after?: LogPosition;
@@ -153,7 +153,7 @@ export type Why =
   | 'insufficient' // Declined: the balance is too low.
   | 'partition-limit' // The replica has reached its limit on payments that other replicas have not confirmed.
   | 'share-limit' // This replica's share of the stock or balance is too small, though the total may be enough.
-  | 'size-limit' // The key has reached the simulator's size limit, given in `Reply.limit`.
+  | 'size-limit' // The value stored under the key has reached the simulator's size limit, given in `Reply.limit`.
   | 'returned' // Declined: another service did not do its part, and the request was rolled back.
   | 'unsupported'
   | 'switched' // The service switched mode before it replied.
@@ -240,12 +240,9 @@ export type Input<T extends ProtocolTypes> =
       readonly delay: Micros;
       /** Sequence number of this takeover request. Always positive; later requests have higher numbers. */
       readonly order?: number;
-      /** The highest epoch on any replica, which the new epoch must exceed. Each forced takeover starts an epoch. */
+      /** The highest epoch on any replica. The takeover starts a new epoch above it. */
       readonly after?: number;
-      /**
-       * Set if this replica is already the leader and is only changing the voters. A concurrent takeover by a
-       * non-leader then wins.
-       */
+      /** Set if the current leader is only changing the voters. A concurrent takeover by a non-leader then wins. */
       readonly yields?: true;
     }
   | {
@@ -299,8 +296,8 @@ export interface Out<T extends ProtocolTypes> {
   persistMeanwhile(record: T['Record']): boolean;
   note(note: T['Note']): void;
   /**
-   * Calls another service; the reply arrives as a `returned` input. Each `attempt` tries the next replica, nearest
-   * first. `era`, the caller's Raft term, tells different leaders' attempts apart.
+   * Calls another service; the reply arrives as a `returned` input. Each `attempt` tries the next nearest replica.
+   * `era` is the caller's Raft term, which identifies the calling leader.
    */
   call(service: string, request: Request, attempt: number, era: number): void;
 }
@@ -329,7 +326,7 @@ export interface HeldVersion {
   readonly merged?: readonly number[];
 }
 
-/** A decision needs a majority in every group of voters. Raft's joint consensus has two groups, the old and the new. */
+/** The groups of voters that must each give a majority: one normally, two in Raft's joint consensus. */
 export interface VoterGroups {
   readonly groups: readonly (readonly ReplicaId[])[];
   readonly since: number;
@@ -352,12 +349,9 @@ export interface ReplicaStorage<T extends ProtocolTypes> {
   readonly journal: readonly T['Record'][];
 }
 
-/** A log that can fork and roll back applied entries, as after a forced takeover or in a blockchain. */
+/** Describes a protocol whose log can fork and roll back, as after a forced takeover or in a blockchain. */
 export interface Branches<T extends ProtocolTypes> {
-  /**
-   * The rank of this replica's branch of the log. When branches meet, the highest rank wins. 0 if the log cannot have
-   * forked yet.
-   */
+  /** The rank of this replica's branch of the log; the highest-ranked branch wins. 0 if no fork is possible yet. */
   rank(replica: ReplicaStorage<T>): number;
   /** The client operation ids in this replica's log from index `from` on, in order, including those in a snapshot. */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
@@ -390,8 +384,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** The client operation this message serves, or 0 (heartbeats, votes, background repair). */
   serves(message: T['Message']): OperationId;
   /**
-   * Speeds up trace hashing by listing a message's top-level numeric fields in order, with `true` as 1. If this method
-   * is absent or returns null, the hasher scans the fields itself.
+   * Optional fast path for trace hashing: a message's top-level numeric fields in order, with `true` as 1. Null makes
+   * the hasher scan the fields itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
@@ -407,10 +401,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   versions(state: T['State']): readonly HeldVersion[];
   /** Optional fast lookup of one key's entry in `versions`. */
   versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
-  /**
-   * The hinted-handoff writes that this replica holds for other replicas. Under Raft, the only ones are data still
-   * being carried over after a protocol switch.
-   */
+  /** The hints that this replica holds for others. Raft has them only while migrating data after a mode switch. */
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];

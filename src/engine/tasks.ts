@@ -1,4 +1,4 @@
-/** Tasks that the app and CLI run on all cores. Each yields results as it goes, and should end in about a second. */
+/** Tasks that the app and CLI spread across CPU cores. Each streams its results and should take about 1 s. */
 import { measureLoad } from './decision/load.ts';
 import { measureFailures } from './decision/measure.ts';
 import type { Micros } from './model.ts';
@@ -17,7 +17,7 @@ export interface Sample {
   readonly times: readonly Micros[];
 }
 
-/** The metrics' values by name, one record per time. Null if the run could not be simulated. */
+/** For each of `Sample.times`, the metrics' values by name. Null if the run could not be simulated. */
 export type Sampled = readonly Readonly<Record<string, number | null>>[] | null;
 
 export function sampled({ run, readings, times }: Sample): Sampled {

@@ -14,7 +14,7 @@ export function withWholeSteps(value: unknown): unknown {
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
 }
 
-/** By model: the operation whose `nil` result means "empty", and the empty value that `nil` stands for. */
+/** For each data model, the operation that may return `nil` to mean "empty", and the matching empty value. */
 const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>> = {
   'kv-append': ['get', ''],
   set: ['read', []],
@@ -33,7 +33,7 @@ export function spelledOut(model: RecordedModel, event: RecordedEvent): Recorded
   return whole === value ? event : { ...event, value: whole };
 }
 
-/** Operations whose completion event, if it carries a value, must carry the same value as the invocation event. */
+/** For these operations, any value in the completion event must equal the value in the invocation. */
 const REPEATS = new Set([
   'write',
   'cas',

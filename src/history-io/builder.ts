@@ -1,4 +1,4 @@
-/** Builds a history event by event. One malformed event, such as a completion with no invocation, invalidates it. */
+/** Builds a history event by event. A single malformed event makes the whole history invalid. */
 import { isTransactional } from '../engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../engine/index.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
@@ -42,7 +42,7 @@ export interface HistoryMetadata {
 
 export interface BuiltHistory {
   readonly history: RecordedHistory;
-  /** Possible initial states of the whole history or of each key. Empty if the file states the initial state. */
+  /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */
   readonly beginnings: readonly InitialCandidates[];
   /** All models that accept the history's operations. Empty if a model was specified. */
   readonly fits: readonly RecordedModel[];
@@ -69,12 +69,12 @@ export class HistoryBuilder {
   private events: RecordedEvent[] = [];
   readonly lines: number[] = [];
   private readonly open = new Map<number | string, Open>();
-  /** Processes whose last operation ended in `info`, with the line of that event. */
+  /** Maps each process whose last operation has an unknown outcome (`info`) to that event's line number. */
   private readonly crashed = new Map<number | string, number>();
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Non-null while the history is assumed to have no invocation events. Thrown if that turns out to be wrong. */
+  /** Set if the history seems to have no invocation events: the error to throw if that guess proves wrong. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -190,14 +190,14 @@ export class HistoryBuilder {
   }
 
   /**
-   * Returns the keys for which an operation failed with "not found". Adds a warning if such a key was already known to
-   * exist, because the checker ignores failed operations and would miss that anomaly.
+   * The keys for which an operation failed with "not found". Warns if such a key was known to exist: the checker
+   * ignores failed operations, so it would miss that anomaly.
    */
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing` holds the keys known to exist, and whether a write or a read showed it. When a process invokes an
-    // operation, `before` saves that key's entry.
+    // `existing`: the keys known to exist, and whether a write or a read proved it. `before`: for each process, its
+    // key's `existing` entry when it invoked its operation.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -283,7 +283,7 @@ function keyedValue({ f, value }: RecordedEvent): readonly [unknown, unknown] | 
   return f === 'cas' && rest.length === 2 ? [key, rest] : null;
 }
 
-/** True if every operation holds a transaction as its value, but is named `read` or `write` instead of `txn`. */
+/** True if every operation is really a transaction, but is named `read` or `write` instead of `txn`. */
 const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
   events.every(
     ({ type, f, value }) =>
@@ -312,7 +312,7 @@ function isIndependent(events: readonly RecordedEvent[]): boolean {
 const subject = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 
-/** Validates a raw event. Elle's test histories may omit `f` and `process`; an event without a process gets a new one. */
+/** Validates a raw event. Fills in a transaction's `f` and `process`, which Elle's test histories may omit. */
 function checked(
   raw: RawEvent,
   line: number,

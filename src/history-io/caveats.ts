@@ -14,7 +14,7 @@ import { inputExcerpt } from './problem.ts';
 import { warning, Warnings } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
-/** True if any operation has a result. In the `cas-strict` model, a failed compare-and-set is also a result. */
+/** True if any operation returned a result. Under `cas-strict`, a failed compare-and-set counts as one. */
 export const hasResults = ({ model, events }: RecordedHistory): boolean =>
   events.some(
     ({ type, f }) => type === 'ok' || (model === 'cas-strict' && type === 'fail' && f === 'cas'),
@@ -24,7 +24,7 @@ const READS: readonly unknown[] = ['read', 'r', 'get', 'dequeue', 'drain'];
 const isRead = ({ f, value }: RecordedEvent): boolean =>
   READS.includes(f) || (isTransaction(value) && value.some(([step]) => READS.includes(step)));
 
-/** A value read but never written is either the initial value or a bug. Warns if the verdict depends on which it is. */
+/** Warns if the verdict depends on whether a value that was read but never written is the initial value. */
 export function initialWarnings(
   beginnings: readonly InitialCandidates[],
   init: unknown,
@@ -71,10 +71,7 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
   counter: 'eventual-counter',
 };
 
-/**
- * If a set or counter history is valid under its model's eventually consistent version, returns that weaker model.
- * Otherwise null.
- */
+/** Returns `eventual-set` or `eventual-counter` if the history satisfies that weaker model, else null. */
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
   if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;

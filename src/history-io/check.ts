@@ -55,10 +55,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         | 'ambiguous'
         | 'unsettled'
         | 'behind';
-      /**
-       * `init` is the initial state used for the check. `assumed` is set only if that state was inferred from the
-       * history.
-       */
+      /** The initial state used for the check. `assumed` is set only if it was inferred from the history. */
       readonly init: unknown;
       readonly assumed: { readonly value: unknown } | null;
       readonly judgement: Omit<Judgement, 'model'> & {
@@ -76,8 +73,8 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       /** Line of the first violating event. Null if there is none or the history is on a single line. */
       readonly badLine: number | null;
       /**
-       * For a set or counter history that was not shown to be linearizable: the weaker, eventually consistent model
-       * that it does satisfy. Null if there is none.
+       * The eventually consistent model that a set or counter history satisfies, if it was not shown to be
+       * linearizable. Otherwise null.
        */
       readonly converges: RecordedModel | null;
       readonly warnings: readonly RecordWarning[];
@@ -173,8 +170,8 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
 }
 
 /**
- * The result for a history of CRDTs or payments, to which linearizability does not apply. The verdict is `ok` if the
- * history's model is `unchecked`, and `unknown` if it is `merging`, an older name for CRDT histories.
+ * The result for a history to which linearizability does not apply (CRDTs or payments): `ok` for the model `unchecked`,
+ * and `unknown` for the legacy CRDT model `merging`.
  */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;
@@ -249,8 +246,7 @@ function bestOf(history: RecordedHistory, values: readonly unknown[], options: J
   let latest = -1;
   for (const init of values) {
     const found = judged({ ...history, init }, { ...options, explained: false });
-    // Score this initial value by the number of events before the first violation. An inconclusive check gets the full
-    // score, so it beats any violation.
+    // The score is the number of events before the first violation, or all events if none was found.
     const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
     if (until > latest || found.verdict === 'ok') best = init;
     latest = Math.max(latest, until);

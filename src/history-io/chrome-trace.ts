@@ -18,7 +18,7 @@ export interface TraceEvent {
   readonly s?: 't';
   readonly cat?: string;
   readonly id?: number;
-  /** Binding point: `e` ends a flow arrow at the enclosing slice instead of the next one. */
+  /** Chrome's "binding point": `e` attaches an arrow to the enclosing trace span instead of the next one. */
   readonly bp?: 'e';
   readonly args?: object;
 }
@@ -189,7 +189,7 @@ function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): Trace
         ? { pid: PROCESS.clients, tid: -1 - end, ts }
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
-    // Chrome trace arrows must attach to a slice (a timed span). Use 1 µs slices, which cannot partly overlap.
+    // Arrows in a Chrome trace must attach to a span. Make the spans 1 µs long, so that none partly overlap.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

@@ -115,8 +115,7 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // An error fails only the current history. If the file has no brackets, it is all one history, so the whole file
-      // fails.
+      // An error fails only the current history, unless the whole file is a single history (no brackets).
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

@@ -62,8 +62,8 @@ export class EdnText {
   private line: number;
   private counted = 0;
   /**
-   * If a value is incomplete, parsing is retried only once the buffer reaches this length. The length doubles with each
-   * retry, to avoid quadratic work.
+   * After an incomplete value, parsing waits until the buffer is this long. Doubles on each retry, to avoid quadratic
+   * work.
    */
   private retryLength = 0;
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
@@ -102,8 +102,8 @@ export class EdnText {
   }
 
   /**
-   * If the next value is a list whose items are themselves lists or maps, moves past its opening bracket and returns
-   * true. Returns false for any other value, and null if more input is needed to tell.
+   * Moves past the opening bracket of a list of lists or maps, and returns true. Returns false if the next value is
+   * anything else, or null if more input is needed.
    */
   enter(): boolean | null {
     return this.atomically(() => {
@@ -185,8 +185,7 @@ export class EdnText {
     for (;;) {
       let code = this.text.charCodeAt(this.at);
       while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.at);
-      // Fast path: stop at any ASCII character that cannot start whitespace or a comment. 34 is `"`, 35 is `#` and 59
-      // is `;`.
+      // Fast path: stop at ASCII that cannot start whitespace or a comment (34 is `"`, 35 `#`, 59 `;`).
       if (code === 34 || (code > 35 && code !== 59 && code < 128)) return;
       this.match(SPACE);
       if (this.text[this.at] === ';') {

@@ -65,7 +65,7 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
   'incompatible-order': 'disorder',
 };
 
-/** Maps an anomaly to the kind of faulty read that its explanation shows. Null for a dependency cycle. */
+/** The kind of faulty read that explains this anomaly. Null if the anomaly is a dependency cycle. */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
@@ -86,7 +86,7 @@ function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): b
   return type === 'fail' && f !== 'read' && JSON.stringify(made) === JSON.stringify(value);
 }
 
-/** Fallback explanation when no proof was found: names the operation that completes at event `firstBad`. */
+/** The explanation when no proof of the violation was found: just the operation that ends at `firstBad`. */
 export function explainUnproven(
   firstBad: number,
   operations: readonly RecordedOperation[],
@@ -157,7 +157,7 @@ function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): 
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);
   if (old === undefined || others.length > 0) return cycle;
   const { from, to, reader } = old;
-  // `to` is negative if the replaced value was the initial one, which no operation wrote. Omit `replaced` in that case.
+  // A negative `to` stands for the initial value, which has no write for `replaced` to refer to.
   const written = to < 0 ? {} : { replaced: to };
   return [...support, { from: reader!, to: from, why: 'overwrite', ...written }];
 }

@@ -51,8 +51,8 @@ export function initialCandidates(
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // In Jepsen's register model, a read of nil means "value unknown". But if that model was guessed rather than
-      // specified, and the first result is a nil read, assume that the register started empty.
+      // Jepsen's register model treats a nil read as "unknown". But if that model was only guessed, take an initial nil
+      // read to mean that the register started empty.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -79,7 +79,7 @@ type KeysByValue = Map<string, Set<string | null>>;
 class Origins {
   private readonly given: KeysByValue = new Map();
   private readonly unwritten: KeysByValue = new Map();
-  /** Values that a read returned before any write stored them under any key, e.g. a shared initial 0. */
+  /** Values that were read before being written to any key, such as an initial 0 common to all keys. */
   private readonly early = new Set<string>();
 
   written(key: string | null, value: unknown): void {
@@ -104,8 +104,8 @@ class Origins {
   }
 
   /**
-   * True if `value` was written only to other keys, and was never read before being written. This suggests that the
-   * store mixed up its keys.
+   * True if `value` seems to have leaked from another key: it was written only to other keys, and never read before
+   * that.
    */
   isAnothers(key: string | null, value: unknown): boolean {
     const name = JSON.stringify(value);
@@ -114,8 +114,8 @@ class Origins {
   }
 
   /**
-   * Flags `value` as a doubtful initial value of `key` if a read of `key` returned it only after it was written to
-   * another key. That suggests that the store mixed up its keys.
+   * Flags `value` as a doubtful initial value for `key` if it may have leaked from another key: it was read only after
+   * being written there.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
@@ -180,7 +180,7 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   return [...all.values()];
 }
 
-/** The values (as JSON) for which every write failed. They are never candidates for the initial value. */
+/** The values (as JSON) whose writes all failed. Except for null, they are ruled out as the initial value. */
 function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();
@@ -192,19 +192,19 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // Count only failed writes. A failed cas does not rule its value out as the initial one.
+    // Only a failed write, not a failed cas, rules its value out as the initial value.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
   return failed;
 }
 
-/** Infers each register's initial value from transactions: a value read before any write of it must be initial. */
+/** Infers each register's initial value: one that a transaction read before any transaction wrote it. */
 function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   const origins = new Origins();
   const table = new Map<string, unknown>();
   for (const { type, value } of events) {
-    // `fail` and `info` events may carry an error instead of steps.
+    // `fail` and `info` events may carry an error instead of the transaction's reads and writes.
     if (type !== 'invoke' && type !== 'ok') continue;
     for (const [f, name, of] of value as readonly (readonly [string, string | number, unknown])[]) {
       const key = String(name);
@@ -221,8 +221,8 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
 }
 
 /**
- * Give up inferring the initial balances if more than this many transfers overlap the first read, because every subset
- * of them must be tried.
+ * Initial balances are inferred only if at most this many transfers overlap the first read, since every subset must be
+ * tried.
  */
 const DOUBTFUL = 3;
 
@@ -233,8 +233,8 @@ interface Transfer {
 }
 
 /**
- * Guesses the initial balances by undoing transfers from the first read's result. Makes one guess per subset of the
- * transfers that overlap that read, or returns [null] if too many overlap.
+ * Guesses the initial balances by undoing the transfers that precede the first read. Each subset of the transfers
+ * concurrent with that read gives one guess; with too many, returns [null].
  */
 function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');

@@ -36,10 +36,7 @@ export class JsonLines implements Notation {
   /** True if the lines are items of one JSON array. */
   private isList = false;
   private readonly operations = new PorcupineHistory(this.loose);
-  /**
-   * The file's first parse error. It invalidates a history given as one event per line, because an event may be
-   * missing.
-   */
+  /** The file's first parse error. If each line is one event, it invalidates the history: an event may be lost. */
   private unread: ReadRecord | null = null;
 
   constructor(options: ReadOptions) {
@@ -156,8 +153,8 @@ export class JsonLines implements Notation {
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;
-    // Assume Jepsen's format if the record has no `id` or model. Leaving `independent` undefined then lets the builder
-    // detect whether the values are [key, value] pairs.
+    // A record with no `id` or model may be Jepsen's, so let the builder detect whether its values are [key, value]
+    // pairs.
     const independent = 'id' in fields || isDeclared ? false : undefined;
     const said = { id, model: asked ?? model, init: begun, independent, isDeclared };
     try {

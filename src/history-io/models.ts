@@ -111,8 +111,8 @@ export const isTransaction = (value: unknown): value is readonly Step[] =>
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
 /**
- * Checks an event against the data model, and returns null if it fits. Otherwise returns the `expected` shape of its
- * value, or `{ expected: null }` if the model has no such operation.
+ * Returns null if the event fits the data model. Otherwise `expected` is the shape that its value should have, or null
+ * if the operation is unknown.
  */
 export function misfit(
   model: RecordedModel,

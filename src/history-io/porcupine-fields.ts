@@ -77,8 +77,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // Numeric operation codes are assumed to match those in Porcupine's example. A read with a value, or a write without
-  // one, shows that they do not, so the file is rejected.
+  // Numeric operation codes are assumed to follow Porcupine's example. Reject the file if that gives a read with a
+  // value or a write without one.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -98,8 +98,8 @@ export interface Answer {
   readonly value: unknown;
   readonly version: number | undefined;
   /**
-   * Set when the file's status text is unrecognized and could mean a reply or a timeout. Holds the status to use if it
-   * was a reply.
+   * Set if the file's status text is unrecognized, so the operation may have timed out. This is the status to use if it
+   * did get a reply.
    */
   readonly ifAnswered?: Status;
 }
@@ -136,8 +136,8 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Two cases have an unknown status: a read with `ok: false`, which may mean "not found" or "no reply", and a write
-    // with a `found` field.
+    // The status is unknown for a read with `ok: false` (either "not found" or "no reply"), and for a write with a
+    // `found` field.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -180,7 +180,7 @@ export function answerOf(
   const stated = [...Object.entries(fields), ...Object.entries(operationFields)].flatMap(
     ([name, value]) => statedBy(name, value, reads),
   );
-  // A `get` with null output may mean "not found" or "no reply", so treat its output as missing.
+  // Treat a `get`'s null output as missing, because it is ambiguous: either "not found" or "no reply".
   const isMissing = reads && (output === undefined || (output === null && request.f === 'get'));
   if (isMissing && stated.length === 0) {
     stated.push({ text: 'output null', status: null, isFlag: false, isError: false });
@@ -189,8 +189,8 @@ export function answerOf(
   const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
-  // History recorders often omit `Value` when it is empty. So a read without `Value` is an error only if its output has
-  // an unrecognised field, which might hold the value.
+  // Recorders often omit an empty `Value`, so its absence is an error only if an unrecognised field might hold the
+  // value.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
     throw new RecordError('missing', line, { field: 'Output.Value' });
   }

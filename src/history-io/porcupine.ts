@@ -117,7 +117,7 @@ export class PorcupineHistory {
     return operation;
   }
 
-  /** Feeds the events to the builder and returns the history metadata implied by the fields. */
+  /** Feeds the events to the history builder, and returns the metadata inferred from the operations. */
   finish(): Partial<HistoryMetadata> {
     const operations = this.operations.toSorted((a, b) => compared(a.from, b.from));
     const isVersioned = operations.some(({ request }) => request.version !== undefined);
@@ -182,12 +182,9 @@ function asWritten({ request, answer: { status, value }, line }: Exchange): Tran
   return { f, asked, type, answered: reads && status === 'ok' ? value : asked };
 }
 
-/**
- * Assigns a client's operations to sequential processes. A process cannot be reused until its last operation has had a
- * reply.
- */
+/** Splits a client's overlapping operations into processes that each run one operation at a time. */
 class Processes {
-  /** For each client: how many processes it has (`count`), and when each process becomes free again (`ends`). */
+  /** Per client: the number of Jepsen processes assigned to it, and when each one's last operation ends. */
   private readonly clients = new Map<string, { count: number; ends: Map<string, Time> }>();
 
   take(client: string, from: Time, to: Time | null): string {

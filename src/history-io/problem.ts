@@ -41,8 +41,8 @@ export interface RecordProblem {
   /** 0-based event index if the history is on a single line, otherwise null. */
   readonly event: number | null;
   /**
-   * Values to insert into the error message. The parameter `since` points to an earlier place in the file: a line
-   * number, or an event index if the history is all on one line.
+   * Values to insert into the error message. `since` refers to an earlier line of the file (or to an earlier event, if
+   * the whole history is on one line).
    */
   readonly parameters: Readonly<Record<string, string | number>>;
 }

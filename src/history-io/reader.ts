@@ -70,10 +70,7 @@ class Unfenced implements Notation {
 
 const unfenced = (text: string): string => text.replace(/^[ \t]*(?:```|~~~).*$/gm, '');
 
-/**
- * Matches the start of a JSON text. It looks past the opening bracket, because Jepsen's EDN format also uses brackets
- * and commas.
- */
+/** Matches the start of JSON. An opening bracket is not enough, since Jepsen's EDN also starts with one. */
 const JSON_BEGINS = /^\s*(?:\{\s*["}]|\[[\s[]*(?:\{\s*"|(?:[-\d.]+|"[^"]*")\s*,\s*["\d{[-]))/;
 
 /** Matches the first line of a Jepsen log: either a history event or an ordinary log message (INFO, WARN, ...). */

@@ -13,8 +13,8 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
       /** Source line of each event, or null if the history is on a single line. */
       readonly lines: readonly number[] | null;
       /**
-       * An alternative reading of the history, in which operations with an ambiguous status count as answered instead
-       * of unknown. Absent if no status is ambiguous.
+       * The same history with each ambiguous operation status taken as answered instead of unknown. Absent if no status
+       * is ambiguous.
        */
       readonly ifAnswered?: ReadRecord;
     })

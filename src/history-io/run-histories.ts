@@ -20,7 +20,7 @@ interface TimedEvent {
   readonly time: Micros;
 }
 
-/** Serializes the run's histories. For EDN, each operation becomes a Jepsen transaction, unless `updates` is true. */
+/** Serializes the run's histories. EDN uses Jepsen transactions; `updates` keeps the original operations. */
 export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
   const histories = runHistories(seen);
   return writeHistories(

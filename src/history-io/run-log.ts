@@ -27,7 +27,7 @@ type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 export const reached = ({ flight: { fate, death } }: Passage): boolean =>
   fate === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
-/** One log is shared by all clones of a simulation, so only one clone may run at a time. `begin` selects which. */
+/** Logs a run's messages and events. Clones of a simulation share it, so run only the one given to `begin`. */
 export class RunLog implements Observer {
   private readonly passagesById = new Map<number, Mutable<Passage>>();
   /** For each replica state transition (by id), the id of the message that triggered it. */
@@ -68,8 +68,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // The replica may process this message later than it arrived, so keep the message for `stepped` to correct its end
-    // time.
+    // Remember the message, so that `stepped` can correct its end time if the replica processes it later.
     this.taken = flight.to >= 0 ? passage : null;
   }
 
@@ -82,7 +81,7 @@ export class RunLog implements Observer {
     this.end(flight, flight.death?.at ?? flight.dueAt);
   }
 
-  /** Logs a lost transmission attempt (`packet`) separately from its `message`, which will be resent. */
+  /** Logs a lost transmission (`packet`) of a `message` that will be retransmitted. */
   resent(packet: Flight, message: Flight): void {
     const passage = this.passagesById.get(message.id);
     if (!passage) return;

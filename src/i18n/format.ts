@@ -23,7 +23,7 @@ export const metres = (m: number): string => `${count(Math.round(m))}\u00a0m`;
 
 export const kilometres = (km: number): string => `${count(km)}\u00a0km`;
 
-/** Formats microseconds: "40 ms" below a second, else "4.2 s"; whole minutes and hours as "3 h". */
+/** Formats microseconds as "40 ms" or "4.2 s", or in whole minutes or hours, such as "3 h". */
 export function duration(micros: number): string {
   const millis = Math.round(micros / 1000);
   const long = millis > 60_000 && LONG.find(([unit]) => millis % unit === 0);

@@ -15,8 +15,8 @@ export const fibreName = (words: Messages, id: string): string => nameOrId(words
 export const cutName = (words: Messages, id: string): string =>
   Object.hasOwn(words.cuts, id) ? nameOrId(words.cuts, id) : placeName(words, id);
 /**
- * Lists the display names of partition sides. A side that is not in `table` is named after its sites, which its id
- * lists as "a+b".
+ * Joins the display names of partition sides. A side that `table` lacks is named after the sites in its id, such as
+ * "a+b".
  */
 function sidesName(
   words: Messages,

@@ -35,7 +35,7 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
 /** Minimum length of an inter-city cable, in drawing units. Shorter cables count as being within one city. */
 const LONG_CABLE = 4;
 
-/** Counts the inter-city cables whose midpoint, where a scripted cut is drawn, lies under `rect`. */
+/** Counts the inter-city cables whose midpoint is under `rect`. Scripted cuts are drawn at the midpoint. */
 export const cutsUnder = (rect: Rect, { cables, unit }: Surroundings): number =>
   cables.filter(
     ({ points }) =>
@@ -60,8 +60,8 @@ export function buriedShare(
 }
 
 /**
- * Penalties for a label's candidate positions; the lowest total wins. For comparison, each step down the list of
- * preferred positions costs 1.
+ * Penalties for a label's candidate positions; the lowest total wins. A position also costs 1 for each place it ranks
+ * below the first choice.
  */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */

@@ -18,8 +18,8 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
 };
 
 /**
- * Smooths an open polyline (Chaikin's algorithm). The function `smoothed` expects a closed ring, so drop the two points
- * that it adds between the line's ends.
+ * Smooths an open polyline (Chaikin's algorithm). `smoothed` treats it as a closed ring, so the two points that join
+ * its ends are dropped.
  */
 export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
   let points = [...line];
@@ -27,7 +27,7 @@ export const smoothedLine = (line: readonly Point[], rounds: number): Point[] =>
   return points;
 };
 
-/** Makes a ring clockwise. Two rings in the source data are reversed, and paths and clips need one direction. */
+/** Makes a polygon ring clockwise, as paths and clipping need. Two rings in the source data are not. */
 export const clockwise = (ring: readonly Point[]): Point[] =>
   signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
 

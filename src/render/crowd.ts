@@ -72,7 +72,7 @@ export function crowdSpots(
   return { radius, spots };
 }
 
-/** SVG path for a background client: a cross (refused), triangle (unknown), dash (declined) or disc. */
+/** The SVG path of a background client's marker, whose shape shows the outcome. */
 export function clientMark(outcome: ClientOutcome, at: Point, radius: number): string {
   const short = (n: number): number => Math.round(10 * n) / 10;
   const [x, y, r, arm] = [short(at.x), short(at.y), short(radius), short(1.6 * radius)];

@@ -1,4 +1,4 @@
-/** Timing of the cross that marks a dropped message, in wall-clock ms so that it is visible at any speed. */
+/** Times the cross that marks a dropped message. Uses wall-clock time, so it is visible at any speed. */
 import type { DroppedMessageCross } from './paint.ts';
 import type { DotModel } from './map-model.ts';
 

@@ -38,7 +38,10 @@ const moved = (at: Point, along: number, aside: number, angle: number): Point =>
   y: at.y + Math.sin(angle) * along + Math.cos(angle) * aside,
 });
 
-/** Returns the path of a chevron at `where` (per mille) on a curve, pointing towards end a or b. */
+/**
+ * The SVG path of a chevron on a cable. `where` is its position (0 to 1000), and `towards` is the end that it points
+ * to.
+ */
 export const chevron = (
   route: CableCurve,
   where: number,

@@ -9,7 +9,7 @@ export interface Marker {
   readonly rect: Rect;
   /** True for a replica's value label, which can move to another side of its node if it does not fit. */
   readonly movable?: boolean;
-  /** True if the page's overlaid controls may cover this marker. Used for points on cables. */
+  /** True if controls overlaid on the map may cover this marker, as for a point on a cable. */
   readonly passes?: boolean;
 }
 

@@ -10,8 +10,8 @@ export interface Piece {
 }
 
 /**
- * A value is displayed in a row of cells, one digit per cell. `WORD` is the font size of any words in it and `CELL` is
- * a cell's width, both relative to the digits' font size.
+ * Relative to the digits' font size: `WORD` is the font size of words in a value, and `CELL` is the width of one
+ * digit's cell.
  */
 const WORD = 0.6;
 const CELL = 0.6;

@@ -37,7 +37,7 @@ export interface SignText {
   readonly aged?: boolean;
   /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
   readonly note?: string;
-  /** The longest text to reserve space for in the leader badge. Undefined if the badge is only an icon. */
+  /** Text that the leader badge must be wide enough to hold. Undefined if the badge is only an icon. */
   readonly tag?: string;
   /** Set if the label ends with status lines: their number, and the longest text to reserve space for. */
   readonly status?: { readonly lines: number; readonly room: string };
@@ -108,10 +108,7 @@ export interface MapLayout extends ViewportSize {
 }
 
 const PHONE_UNIT = 13.8;
-/**
- * Minimum `layout.unit` (the map's base size) in px when presenter view shows several maps, so that values are legible
- * across a room.
- */
+/** The minimum drawing unit, in px, when presenter view shows several maps. Keeps values legible across a room. */
 const PART_UNIT = 17;
 
 /**
@@ -126,7 +123,7 @@ export const plateType = (
   usual: number,
   least = 12,
 ): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
-/** The baseline for scaling the map: its viewport size and drawing unit, in px, on a 1280x720 page. */
+/** The map is scaled relative to these sizes (in px), which it has on a 1280x720 page. */
 const REFERENCE = { width: 704, height: 660, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
@@ -153,7 +150,7 @@ const MARGINS = { wide: { x: 1.2, y: 2 }, phone: { x: 0.4, y: 0.15 }, bare: { x:
 
 type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
 
-/** A projection that fits the network and its labels, rather than the land, into the viewport. */
+/** A map projection that fits the network and its labels into the viewport, even if land is cropped. */
 const fitProjection = (
   atlas: MapAtlas,
   signs: Spotted,
@@ -307,7 +304,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Count labels whose centre is over another host's node, because assistive tools click a label's centre.
+  // Count labels whose centre is over another host: assistive tools click the centre and could hit that host.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>

@@ -14,7 +14,7 @@ export interface SignModel {
   readonly value: string;
   readonly lamp: ReplicaLampState;
   readonly leader: boolean;
-  /** `leads` is the text of the leader badge; `tagRoom` is the longest such text, for which space is reserved. */
+  /** `leads` is the leader badge's text. `tagRoom` is its longest possible text, used to reserve space. */
   readonly leads?: string;
   readonly tagRoom?: string;
   /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
@@ -29,7 +29,7 @@ export interface SignModel {
   readonly status?: StatusLines & {
     /** A one-line version of the status, for a map with many labels. */
     readonly brief?: StatusLines;
-    /** The priority of this status. A map label shared by several replicas shows the status with the highest rank. */
+    /** When several replicas share a map label, the status with the highest rank is shown. */
     readonly rank: number;
     /** The follower's replication lag as a gauge level from 0 to 1. Absent if it is not behind. */
     readonly lag?: number;
@@ -111,8 +111,8 @@ export interface DotModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * Replication lag from 0 to 1 for each lagging follower, by map node. Kept apart from the replica labels (`signs`),
-   * because small maps omit some of those.
+   * Each lagging follower's replication lag, from 0 to 1, by map node. Not part of `signs`, because small maps omit
+   * some replicas' labels.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];

@@ -62,10 +62,7 @@ interface ChipForm {
   readonly states: keyof Statement | null;
 }
 
-/**
- * The layouts to try for the label of a partition's side, best first. The status text has priority over the replica
- * count.
- */
+/** Layouts for a partition side's label, best first. If space is short, the replica count is dropped first. */
 const FORMS: readonly ChipForm[] = [
   { copies: 'below', states: 'full' },
   { copies: 'beside', states: 'full' },
@@ -143,9 +140,7 @@ const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
 /** On phones, how far a partition side's label may be from that side, in multiples of `layout.unit`. */
 const CHIP_REACH = 4;
 
-/**
- * How far a partition side's label is pushed away from the other sides, as a fraction of the distance to their centre.
- */
+/** Pushes a partition side's label away from the other sides, by this fraction of the distance to their centre. */
 const LEAN = 0.2;
 
 /** Places a partition side's label near that side, shrinking it if needed. Falls back to any free spot. */
@@ -179,7 +174,7 @@ const placeChip = (
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // Round the label's distance from its hosts, so that similar distances tie and the fullest label wins.
+  // Round the label's distance from its hosts, so that among near ties the most detailed label wins.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -189,7 +184,7 @@ const placeChip = (
   if (!found) return unnamed.slice(0, 1);
   const { form, rect } = found;
   const statement = (form.states && chip.statement?.[form.states]) ?? null;
-  // Keep the label's position, which was chosen for its longest text, but reduce its height to fit the current text.
+  // The label was placed to fit its longest text. Keep that position, but reduce the height to fit the current text.
   const now: ChipForm =
     statement === null ? { copies: form.copies ?? 'behind', states: null } : form;
   const { height } = chipSize(layout, chip, now);
@@ -260,7 +255,7 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /** Places the labels of the partition's sides. Tries both orders, because one label may block another. */
+  /** Places the partition sides' labels. Also tries the reverse order, since one label may block another. */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -284,8 +279,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // In `other`, the quorum counter was placed before the partition labels. Reject that layout if the labels come out
-  // worse.
+  // `other` gives the quorum counter priority. Reject it if that makes the partition labels worse.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||

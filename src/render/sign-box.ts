@@ -25,7 +25,7 @@ const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
   room: { name: 1.42, value: 1.42, band: 1.85, flap: 1.85, nameAir: 1.75, least: 6.4 },
   wide: { name: 0.84, value: 1.4, band: 1.5, flap: 2.1, nameAir: 1.75, least: 6.4 },
   phone: { name: 0.86, value: 1.2, band: 1.4, flap: 1.76, nameAir: 1.45, least: 4.8 },
-  // For several maps side by side in presenter view: the same text size as `room`, with less padding.
+  // Presenter view with several maps side by side: the same text size as with one map, but less padding.
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, nameAir: 1.45, least: 4.8 },
 };
 

@@ -1,6 +1,6 @@
 /** Geometry of the space-time diagram: one row per replica or client, with idle time collapsed. */
 
-/** An interval of the time axis. `width` is its drawn length in µs, which is less than `to - from` if it is collapsed. */
+/** An interval of the time axis. `width` is its drawn length in µs, less than `to - from` if collapsed. */
 export interface AxisStretch {
   readonly from: number;
   readonly to: number;
@@ -77,7 +77,7 @@ export function timeScale(
 /** Idle periods shorter than this (in microseconds) get no label. */
 const MIN_LABELLED_IDLE: number = 1_000_000;
 
-/** Positions the labels of long idle periods inside the diagram, skipping any that would overlap. */
+/** Positions a duration label on each long idle period, skipping labels that would overlap. */
 export function silencesOf(
   { folds, left, right }: Pick<TimeScale, 'folds' | 'left' | 'right'>,
   wideOf: (lasts: number) => number,
@@ -161,7 +161,7 @@ const [DEAD_FIRST, DEAD_LAST] = [0.2, 0.8];
 /** A message dropped at the receiver ends this many pixels short of the receiver's row. */
 export const BEFORE_LINE = 9;
 
-/** A message's line from row `y1` to `y2`. `cutY` is where a partition dropped it; `until` is the last time shown. */
+/** Computes a message's line as drawn up to time `until`. `cutY` is the y at which a partition dropped it. */
 export function slantOf(
   message: MessagePath,
   scale: TimeScale,

@@ -55,7 +55,7 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Penalty for a position on land, expressed as pixels of extra distance. */
   readonly onLand: number;
-  /** Pushes labels west, towards the sea: each pixel further east costs this many pixels of extra distance. */
+  /** Penalty per pixel that a label lies further east, in pixels of distance. Favours the sea to the west. */
   readonly westward: number;
 }
 
@@ -67,7 +67,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
   const obstacles = request.avoid.map((rect) => grown(rect, layout.gap));
   const open: { rect: Rect; cost: number }[] = [];
   const step = STEP * layout.unit;
-  // How much closer a label may be to another partition side than to its own. This lets it sit midway between them.
+  // Slack that lets a label sit midway between two partition sides, even if slightly nearer the other one.
   const tolerance = step;
   for (let y = margin; y + height <= layout.height - margin; y += step) {
     for (let x = margin; x + width <= layout.width - margin; x += step) {

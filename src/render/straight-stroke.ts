@@ -51,9 +51,7 @@ const candidateLines = (wanted: readonly CableCurve[], overshoot: number): Line[
   );
 };
 
-/**
- * Scores a straight line drawn to cut links: higher if it is far from all nodes and crosses links far from their ends.
- */
+/** Scores a straight cut across the map. Higher is better: far from all nodes and from the ends of links. */
 const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly Point[]): number =>
   Math.min(
     ...nodes.map((node) => nearestOnSegment(node, line[0], line[1]).distance),

@@ -10,10 +10,7 @@ export interface CableCutMark {
   readonly where: number;
 }
 
-/**
- * Snap distances in pixels. The end of a drawn line snaps to a link within `SNAP`, and to the line's own start within
- * `CLOSING`.
- */
+/** A drawn line's end snaps to a link within `SNAP` pixels, or to its own start within `CLOSING` pixels. */
 export const SNAP = { mouse: 12, finger: 22 } as const;
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
@@ -113,8 +110,8 @@ export const strokeCuts = (
 };
 
 /**
- * Filters the cuts made by the user's stroke. If the stroke cuts all of a city's links to other cities, cuts on the
- * links between that city and its own racks are removed, so that the city is not split.
+ * Keeps a city intact when the user's stroke cuts it off from all other cities, by dropping the cuts on links to its
+ * own racks.
  */
 export const sparingRacks = (
   marks: readonly CableCutMark[],

@@ -10,8 +10,8 @@ const AIR = 3;
 const TOUCHING = 12;
 
 /**
- * Finds the best spot for a badge beside a replica's value label (`sign`). `isFree` is true if the badge hides nothing
- * there except cables.
+ * Finds the best position for a badge beside a replica's label (`sign`). `isFree` is true if it covers only cables, or
+ * nothing.
  */
 export function tagSpot(
   sign: Rect,
@@ -68,8 +68,8 @@ export function buttonCentre(sign: Omit<SignBox, 'flag'>, around: Surroundings):
 }
 
 /**
- * Reserves a spot for a "leader" badge beside each replica's label on the map. The spot has room for the badge's text
- * (`sizes.named`) if that fits, and otherwise for its icon only (`sizes.bare`).
+ * Reserves room for a "leader" badge beside each replica's label: with text if that fits (`sizes.named`), else icon
+ * only (`sizes.bare`).
  */
 export function withFlags(
   signs: readonly Omit<SignBox, 'flag'>[],

@@ -1,4 +1,4 @@
-/** Computes each partition side's shaded area ("wash"). Land belongs to the side of the nearest cable. */
+/** Computes the map area shaded for each partition side. Land goes to the side that has the nearest cable. */
 import { contours } from 'd3';
 import type { CableCurve } from './cable-curve.ts';
 import { pointOnCable } from './cable-curve.ts';
@@ -105,8 +105,8 @@ const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
 };
 
 /**
- * Returns the outlines, in pixels, of one partition side's area on the map: the grid cells that are closer to this side
- * than to any other. `own` and `others` give each cell's closeness to the sides.
+ * Outlines the map area of one side of a partition, in pixels: the grid cells closer to it than to any other side.
+ * `own` and `others` hold each cell's closeness to each side.
  */
 const territory = (grid: Grid, own: Float64Array, others: readonly Float64Array[]): Point[][] => {
   const field = Array.from(
@@ -172,7 +172,7 @@ const washLand = (
   return { areas, seams };
 };
 
-/** The shaded area of each partition side. `cutAt` maps link id to cut position in per mille. */
+/** The shaded area of each partition side. `cutAt` maps a link id to where it is cut, from 0 to 1000. */
 export const washesOf = (
   layout: MapLayout,
   groups: readonly WashGroup[],

@@ -5,7 +5,7 @@ import { middleOf } from './plates.ts';
 import type { PlacedChip, Plates } from './plates.ts';
 import { freeSpot, landOf, obstaclesOf, onCable } from './spots.ts';
 
-/** Cost of placing a label on land. It is lower than on the unzoomed map, since a zoomed map may show little sea. */
+/** Penalty for placing a label on land. Lower than on the unzoomed map, as a zoomed one may show little sea. */
 const ON_LAND = 120;
 
 /**

@@ -91,8 +91,8 @@ export const zoomedWashes = (washes: Washes, view: MapViewTransform, closer: Map
 const ACTION_ROOM = { x: 90, y: 30 };
 
 /**
- * Picks where to put a button along a cable, from 0 to 1000: the visible point nearest the middle, preferring one with
- * enough room.
+ * Position for a button on a cable, in thousandths of its length: the visible point nearest the middle, preferably with
+ * room for the button.
  */
 export const shownPlace = (layout: MapLayout, cable: CableCurve): number => {
   if (layout.scale === 1) return 500;

@@ -1,4 +1,4 @@
-/** Reads the input file of a consistency-level comparison. A missing round-trip time is an error, never 0 ms. */
+/** Reads the input file for comparing consistency levels. A missing round-trip time is an error, not 0 ms. */
 import { LIMITS } from '../engine/index.ts';
 import {
   DECISION_LIMITS,

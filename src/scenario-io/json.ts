@@ -52,7 +52,7 @@ function unfenced(text: string): string {
   const [first, last, ...others] = text.matchAll(/^[ \t]*(?:```|~~~).*$/gm);
   if (!first || others.length > 0) return text;
   const from = first.index + first[0].length;
-  // Tolerate a Markdown code fence that has only one of its two marker lines, as after an incomplete copy and paste.
+  // Tolerate a lone fence marker, as left by an incomplete copy and paste.
   if (!last) return text.slice(0, first.index) + blank(first[0]) + text.slice(from);
   return blank(text.slice(0, from)) + text.slice(from, last.index) + blank(text.slice(last.index));
 }
@@ -60,10 +60,7 @@ function unfenced(text: string): string {
 /** Harmless text that the parser would reject: `#` comments and non-standard whitespace. */
 const IGNORED = String.raw`(?:#.*|[^\S \r\n]|[\u200B\uFEFF])+`;
 const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
-/**
- * Matches brackets and `IGNORED` text. It also matches whole strings and comments, so that brackets inside them are
- * skipped.
- */
+/** Matches brackets and `IGNORED` text, plus whole strings and comments so as to skip brackets inside them. */
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
 /**

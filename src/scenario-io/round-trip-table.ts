@@ -105,7 +105,7 @@ function linedUp(text: string): Row[] {
     return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
   });
   let head: (typeof rows)[number] | undefined;
-  /** Two maps from text offset to header column: one for left-aligned values, one for right-aligned. */
+  /** Column index by character offset in the header row: one map for cell starts, one for cell ends. */
   let edges: Map<number, number>[] = [];
   for (const row of rows) {
     const [name, ...values] = row.spans;
@@ -182,8 +182,8 @@ const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * In a triangular table, inserts the empty top-left cell if the header row omits it. Returns the top-left cells that
- * were read as captions rather than site names.
+ * Realigns a triangular table whose header row lacks its empty top-left cell. Returns any top-left text that was
+ * treated as a caption instead of a site name.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];
@@ -239,7 +239,7 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
       if (column === at || text === '' || (column < at && !labels.has(foldedName(to)))) continue;
       if (to === '' && isTime(text)) return failed('long-row', { line, from, text });
       if (to === '' || !isSite(to)) continue;
-      // A column counts as a site only if it holds a time, which excludes columns of remarks.
+      // A column is a site only if it contains a time. This leaves out columns of remarks.
       if (isTime(text)) ofColumns.add(to);
       const known = entries.get(keyOf(from, to));
       if (known) known.push({ text, line, unit });

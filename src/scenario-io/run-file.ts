@@ -48,7 +48,7 @@ export type ReadRunFile =
       readonly data?: unknown;
     };
 
-/** Maximum file size in bytes. UTF-16 takes two bytes per character, plus a BOM. */
+/** Maximum file size in bytes: enough for the longest allowed text in UTF-16, plus a BOM. */
 export const BYTES_MAX = 2 * LIMITS.text + 2;
 
 export function readRunFile(text: string): ReadRunFile {
@@ -115,7 +115,7 @@ export const firstRun = (scenario: Run['scenario']): Run => ({
   engineRevision: ENGINE_REVISION,
 });
 
-/** Parses the file as written. Only if that fails, normalizes spellings and parses again. */
+/** Parses the file strictly. If that fails, normalizes its spellings and tries again. */
 function parseLeniently(written: ParsedJson) {
   const parse = (json: ParsedJson) =>
     isRun(json) ? parseRun(migratedRun(json.value)) : freshRun(json);
@@ -150,7 +150,9 @@ function without(name: string, value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).filter(([field]) => field !== name));
 }
 
-/** A saved run's playhead in microseconds, or null. An invalid value is left for validation to reject. */
+/**
+ * A saved run's playhead in microseconds, or null if it is missing or invalid. Validation rejects an invalid one later.
+ */
 function playheadOf(value: unknown): Micros | null {
   if (typeof value !== 'object' || value === null || !('scenario' in value)) return null;
   const { playhead } = value as { readonly playhead?: unknown };

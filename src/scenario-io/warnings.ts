@@ -5,7 +5,10 @@ import type { ParsedJson } from './json.ts';
 
 export interface ScenarioWarning {
   readonly kind:
-    /** The latency `given` (µs) between sites `a` and `b` is below `least`, the time light needs for `km` of fibre. */
+    /**
+     * The link between sites `a` and `b` is faster than light: its latency is `given` µs, but `km` of fibre takes
+     * `least` µs.
+     */
     | 'too-fast'
     /**
      * The link between sites `a` and `b` is implausibly long (`km`). It would be plausible if the latitude and
@@ -18,7 +21,10 @@ export interface ScenarioWarning {
     | 'no-time'
     /** The election timeout is too short: it is `given` µs, but a round trip to a majority takes at least `least` µs. */
     | 'no-leader'
-    /** A timeline entry is at `given` µs: implausibly early, but not at the very start. */
+    /**
+     * A timeline entry is implausibly early (`given` µs). An entry at exactly 1 µs is allowed, and means "from the
+     * start".
+     */
     | 'too-soon'
     /** A cut has no effect on clients, because it is healed at `given` µs, before the first request. */
     | 'in-vain'
@@ -28,7 +34,7 @@ export interface ScenarioWarning {
     | 'twice'
     /** The case study defines a text under the key `name`, but nothing uses that text. */
     | 'unused-text'
-    /** A sentence in the case study's text uses the placeholder `name`, which has no value in that sentence. */
+    /** A case study's sentence uses the placeholder `name`, which is not available to that sentence. */
     | 'unknown-name';
   readonly path: string;
   /** Values for the warning's message. For a likely unit error, `perhaps` suggests the intended time, in µs. */
@@ -52,7 +58,7 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** Suggests `given * 1000` if that is at least `least`, since the user may have meant ms rather than µs. */
+/** Suggests that the user meant ms rather than µs, if that would make `given` at least `least`. */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
@@ -176,7 +182,10 @@ function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[]
 /** Times below this many microseconds are probably unit errors. */
 const SOON = 1000;
 
-/** Guesses the intended unit of an implausibly small time: seconds, or else ms. The result must fit in `duration`. */
+/**
+ * Guesses the intended unit of an implausibly small time. Tries seconds, then ms, and takes the first that fits in
+ * `duration`.
+ */
 function inRun(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
   const meant = [1_000_000, 1000].map((unit) => given * unit).find((at) => at <= duration);
   return { given, ...(meant !== undefined && { perhaps: meant }) };

@@ -1,4 +1,4 @@
-/** Encodes the inputs of a consistency-level comparison as the compressed value of the `?decide` parameter. */
+/** Compresses the inputs of the consistency-level comparison into the `?decide` URL parameter. */
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 
 /** Preset deflate dictionary. Changing any character breaks existing share links. */

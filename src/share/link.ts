@@ -22,7 +22,7 @@ export type { LinkProblem } from './problem.ts';
 
 export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
-/** What a share link lets its recipient do: `none` allows everything, and `play` only playing and comparing runs. */
+/** Restrictions on a share link's recipient: `none`, or `play` (may only play and compare runs). */
 export const LOCKS = ['none', 'play'] as const;
 export type Lock = (typeof LOCKS)[number];
 
@@ -131,7 +131,7 @@ export function encodeLink(
 
   const text = JSON.stringify(tuple);
   const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
-  // `INFLATED_MAX` is a limit in bytes, but the character count is close enough: ids are ASCII and free text is short.
+  // Characters stand in for bytes here. That is close enough, as ids are ASCII and free text is short.
   const inflates = text.length <= INFLATED_MAX;
   if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
   return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });

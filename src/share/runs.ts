@@ -19,7 +19,7 @@ export interface PackedRun {
   readonly scenario: unknown;
   /** Index into `MODES` plus one; 0 means the scenario's own mode. */
   readonly mode: unknown;
-  /** A list of [path, value] pairs; 0 means none. */
+  /** The run's settings as [path, value] pairs, or the number 0 if it has none. */
   readonly settings: unknown;
   readonly seed: unknown;
   /** The interventions as a flat list of integers (see interventions.ts), or the number 0 if the run has none. */

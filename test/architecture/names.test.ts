@@ -38,7 +38,7 @@ test.each([
   ['engine/protocol/raft/planted.ts', "if (name !== 'raft') return;", 0],
   ['ui/planted.tsx', "openPanel('tunable')", 0],
 ])(
-  'the check for hard-coded protocol names and mode comparisons flags them only outside protocol folders: %s',
+  'the lint for hard-coded protocol and mode names exempts protocol folders: %s',
   (file, line, count) => {
     expect(breaches(file, line)).toHaveLength(count);
   },

@@ -33,7 +33,7 @@ function offencesIn(file: string, code: string): string[] {
     const node = value as Node;
     const { left, right, callee } = node as Record<string, Node>;
     const text = textOf(node);
-    // Allow `{ system: 'upi' }`: it merely refers the user to a case study, as the glossary does.
+    // A property such as `{ system: 'upi' }` is allowed: it only links to a case study.
     const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
     const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
     if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);

@@ -47,7 +47,7 @@ describe('the check for outdated terms in user-visible text', () => {
     ).toEqual([]);
   });
 
-  test('finds no retired wording in user-visible text', () => {
+  test('passes on all the app’s text', () => {
     const found = SOURCE_FILES.filter(
       ([file, code]) => /^i18n\/|\/text\//.test(file) || code.includes("'hi-Latn'"),
     ).flatMap(([file, code]) =>

@@ -73,7 +73,7 @@ test('simulate --incident --html prints a page in the chosen language @prove', a
   expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
 });
 
-test('the `battery` command passes a correct scenario in all six fault tests, and exits with 1 for a buggy one @prove', async () => {
+test('the `battery` command reports six passed fault tests for a correct scenario, and exits with 1 for a buggy one @prove', async () => {
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);

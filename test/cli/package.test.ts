@@ -194,6 +194,6 @@ test('the prepare script builds nothing when the repository installs its own dep
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>
     shell('node src/cli/prepare.mjs', clone, { npm_command, npm_config_local_prefix });
   expect(await prepare('ci', clone)).toEqual({ code: 0, stdout: '', stderr: '' });
-  // When installed into another project, `prepare` must build. The error about the missing Vite proves that it tried.
+  // In another project, `prepare` must build. Vite is missing here, so its error shows that a build began.
   expect((await prepare('ci', scratch)).stderr).toContain("'vite'");
 });

@@ -38,7 +38,7 @@ test.each([...BUILT_IN, RICH].map((scenario) => [scenario.name, scenario] as con
   },
 );
 
-test('the schema accepts times written with units, and also accepts a file that refers to the schema', () => {
+test('the schema accepts times written with units in a file that refers to the schema', () => {
   const text = JSON.stringify(RICH).replaceAll(
     /"(at|deadline|duration|min)":(\d+)/g,
     '"$1":"$2 us"',

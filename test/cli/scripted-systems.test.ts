@@ -11,7 +11,7 @@ import { scratchFolder } from './scratch.ts';
 
 const { folder } = scratchFolder();
 
-/** How long to simulate each case study in which no request succeeds within the default 5 s. */
+/** Longer run times for the case studies in which no request succeeds within the default 5 s. */
 const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '70s' };
 
 async function reportUntil(until: string, source: string): Promise<RunReport> {

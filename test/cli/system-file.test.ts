@@ -46,7 +46,7 @@ test.each(BUILT_IN_SYSTEMS)(
     validate(JSON.parse(text));
     expect(validate.errors ?? []).toEqual([]);
 
-    // Put the case study's Hindi text in the share link, because it takes the most bytes of all the languages.
+    // Test with the Hindi text, which makes the longest share link of all the languages.
     const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
     const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
     const link = encoded.ok ? decodeLink(encoded.value) : encoded;

@@ -35,9 +35,9 @@ const kindOf = (command: string): Kind | undefined =>
 const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['quick'];
 
 function shortened(command: string, code: number): string {
-  // With PROVE=1, run a command in full if it is expected to fail: it may need all its runs to find the violation.
+  // With PROVE=1, do not shorten a command that should fail: it may need all its runs to find a violation.
   if (PROVE && code !== 0) return command;
-  // Cut each command to one run. The `systems` command checks averages, so it needs several.
+  // Reduce `--runs` to 1, or to 4 for the `systems` command, which checks averages.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;

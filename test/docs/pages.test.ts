@@ -41,7 +41,7 @@ const SOURCES = ['src', 'test'].flatMap((folder) =>
   ),
 );
 
-/** Returns the paths in a page's inline code that do not exist. Skips placeholders, which contain capitals. */
+/** The file paths in a page's inline code that do not exist. Paths with capitals are taken as placeholders. */
 function missingSources({ text }: Page): string[] {
   return codeSpansOf(text)
     .filter((code) => /^[a-z][a-z\d./-]*(\/|\.(tsx?|mjs|css))$/.test(code))

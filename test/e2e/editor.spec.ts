@@ -203,7 +203,7 @@ test('in the editor, an invalid value is reported at its field, disables Run, an
   expect(scenarioOf(file.text).cuts[0]!.fibres).toContain('sea-cable');
 });
 
-test('in the editor, moving a site, removing a host and running work by keyboard alone @prove', async ({
+test('by keyboard alone, the user can move a site, remove a host and run the scenario in the editor @prove', async ({
   page,
 }) => {
   await openFreePlay(page);
@@ -258,7 +258,7 @@ test('in the editor, a half-typed name is kept when Escape closes the panel, and
   const again = await openEditor(page);
   await unfold(page, again, 'cuts');
   await expect(again.getByText('the-tip', { exact: true })).toBeVisible();
-  // One undo resets the editor to the running scenario, after which no draft is stored.
+  // Undo reverts the editor to the running scenario, which also clears the stored draft.
   await press(page, button(again, en.undo));
   await expect(again.getByText('the-tip', { exact: true })).toHaveCount(0);
   await reloadFreePlay(page);

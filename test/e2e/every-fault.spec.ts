@@ -1,6 +1,6 @@
 /**
- * Applies, undoes, redoes and repeats each fault, then checks that its share link replays identically. The full set of
- * fault and input method combinations runs only under `npm run prove`.
+ * Checks that each fault can be applied, undone, redone, repeated and replayed from a share link. Only `npm run prove`
+ * tries every fault with every input method.
  */
 import { en as words } from '../../src/i18n/en.ts';
 import { expectSameReplay, openRun, readShareLink, runOf } from './run-by-link.ts';
@@ -16,7 +16,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> {
   await fault.act(user);
   if (fault.done !== null) await user.told(fault.done);
-  // Undo once per intervention. With the keyboard, one fault may have been entered as one intervention per link.
+  // A fault entered by keyboard may be several interventions (one per link), so undo each of them.
   for (const _ of fault.kinds(user.way)) {
     await user.undo();
     await user.told(words.notices.undone({ what: '' }).split(':')[0]!);

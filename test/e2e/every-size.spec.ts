@@ -236,7 +236,7 @@ test.describe('layout at every screen and font size', () => {
       expect(await atEverySize(page, 'a long list')).toEqual([]);
     });
 
-    test(`the page fits while it shows a pending payment, including in presenter view and side by side: ${language} @prove`, async ({
+    test(`the layout fits with a pending payment in the normal, side-by-side and presenter views: ${language} @prove`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);

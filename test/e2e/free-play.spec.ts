@@ -345,7 +345,7 @@ test('the About panel shows the seed, trace hash and user actions, and can rerun
   expect(eight.acts).toEqual(seven.acts);
 });
 
-test('rapid clicks on Next in the guided intro do not trigger the partition button that replaces it @prove', async ({
+test('rapid clicks on Next in the guided intro do not also press the button that appears in its place @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);

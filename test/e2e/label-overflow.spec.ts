@@ -5,8 +5,8 @@ import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 /**
- * Lists the texts in `places` that overflow their background on the right, and by how many px. The CSS selectors
- * `ground` and `within` match the background and the texts.
+ * Lists the texts (selector `within`) that overflow the right edge of their background (selector `ground`), and by how
+ * many px.
  */
 const crossing = (places: Locator, ground: string, within: string): Promise<string[]> =>
   places.evaluateAll(

@@ -190,7 +190,7 @@ for (const viewport of SIZES) {
           ...(EVERY_DAY.includes(`${map} ${way} ${viewport.width}`) ? [] : ['@prove']),
         ];
         test(
-          `after a partition, the dashboard shows whether each mode loses consistency or availability: ${map}, by ${way}`,
+          `the dashboard shows what each mode gives up during a partition (map: ${map}, input: ${way})`,
           { tag },
           ({ page }) => tradeOff(new UserDriver(page, way), map),
         );

@@ -15,7 +15,7 @@ const SETTLED = 6_000_000;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Opens a run and waits for its results, because loading a run closes any open panel. */
+/** Opens a run and waits until it has loaded, since a panel opened any earlier would be closed. */
 async function atMoment(page: Page, run: Run): Promise<void> {
   await openRun(page, run, SETTLED);
   await expect(page.locator('main.stage')).not.toHaveAttribute('data-blank');
@@ -78,7 +78,7 @@ test('clicking a metrics chart selects that second, and the run can play while t
   await expect(dialog(page)).toContainText(meters.charts.newest);
   await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
   await dialog(page).getByRole('button', { name: meters.charts.newest }).first().click();
-  // The chart now selects its latest second. Which one that is depends on timing, so accept any from 6 s on.
+  // The latest second is now selected. Playback timing varies, so accept any second from 6 on.
   await expect(moment).toHaveAttribute('aria-valuetext', /^([6-9]|\d\d)–/);
 });
 

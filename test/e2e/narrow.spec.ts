@@ -143,7 +143,7 @@ test.describe('on a 360x640 touch screen', () => {
   });
 
   for (const { id, name } of LANGUAGE_CHOICES) {
-    test(`${name}: controls measure at least 44 px on the first screen, and at least 24 px in the clients’ rows @prove`, async ({
+    test(`${name}: touch targets are at least 44 px on the opening screen and 24 px in the client list @prove`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);

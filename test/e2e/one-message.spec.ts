@@ -27,7 +27,7 @@ async function expectReplay(page: Page, actions: readonly string[]): Promise<voi
 const inMenu = (page: Page, name: string): Locator =>
   page.getByRole('group', { name: /^Asha’s request/ }).getByRole('button', { name });
 
-/** Locates the highlighted in-flight message, which belongs to the payment. */
+/** Locates the user's payment message on the map while it is in flight. */
 async function spot(page: Page): Promise<Locator> {
   const spots = page.locator('[data-message]');
   await expect(spots.first()).toBeAttached();
@@ -96,7 +96,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('in the side-by-side view, dropping a message shows a note on a run that lacks it @prove', async ({
+test('in the side-by-side view, a run shows a note if it never sent the message that the user dropped @prove', async ({
   page,
 }) => {
   await paying(page);

@@ -85,7 +85,7 @@ test.describe('the guided intro with animations on', () => {
     await playOpening(visit, byTouch(visit));
   });
 
-  // Run this test only with PROVE=1, because the reduced-motion tests below press the same keys.
+  // Runs only in the full suite (PROVE=1), as the reduced-motion tests below already cover these keys.
   if (EVERY)
     test('plays to the closing screen with the Enter key alone, in Hindi', async ({ page }) => {
       const visit = await on.visit(page, 'hi');
@@ -156,7 +156,7 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // The intro must skip most network messages: a caption for each one would double this count.
+  // Most network messages must get no caption; otherwise there would be twice as many captions.
   expect(all.length).toBeLessThan(13);
 });
 

@@ -9,7 +9,7 @@ import { openMenu } from './steps/page.ts';
 
 export { ISLAND as ISLAND_CITY, pay, simulated as replayed };
 
-/** Returns a payment, a partition, two competing payments and a repair, over about 5 s from `from`. */
+/** A timeline of about 5 s: a payment, a partition, two competing payments, and the heal. */
 export function partitionTimeline(from: Micros = 0): Intervention[] {
   return [
     pay(from + 1_200_001, 'asha', 100),
@@ -72,7 +72,7 @@ async function offered(page: Page): Promise<Shared> {
   await page.getByRole('button', { name: 'Share' }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
-  // Include the saved alternative runs. By default a share link has them only while one is being compared.
+  // Include the run's other branches, which a share link omits by default unless one is being compared.
   const others = page.getByRole('checkbox', { name: /other branch/ });
   if ((await others.count()) > 0) await others.check();
   const url = await address.inputValue();

@@ -128,7 +128,7 @@ test('drawing a loop around a site on the map cuts all its network links @prove'
   );
 });
 
-test('a link cut that causes no partition reroutes messages, and a toast shows the extra latency @prove', async ({
+test('cutting a link that has a detour reroutes messages, and a toast shows the extra latency @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

@@ -62,8 +62,7 @@ test('an unresponsive worker is replaced, and the run continues from the same pl
   page,
 }) => {
   await page.addInitScript(() => {
-    // Pretend that data saving is on, so that the app starts no extra worker to precompute other modes. This test would
-    // mistake that worker's frames for those of the displayed run.
+    // Simulate data-saver mode, so that no extra worker precomputes other modes. Its frames would confuse this test.
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
     let hosting: Worker;
     const Real = window.Worker;

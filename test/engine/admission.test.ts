@@ -68,7 +68,7 @@ function crowded(
 
 describe('client retries', () => {
   test.each(['cp', 'ap'] as const)(
-    'under %s, a payment retried after a lost reply is debited once with the same request id, and twice with a new id',
+    'under %s, a payment retried after a lost reply is debited twice only if the retry has a new request id',
     (mode) => {
       const [same, fresh] = (['same', 'new'] as const).map((id) =>
         ran(retrying(id, { mode }), 6000, [pays(2000, 'north', 100), dropAnswer]),

@@ -91,7 +91,7 @@ test('the `asShipped` setting applies the documented defaults of etcd, Cassandra
     preVote: true,
   });
   expect(shipped({ mode: 'ap' })).toMatchObject({ n: 3, quorum: 'sloppy', commitLog: 'periodic' });
-  // Dynamo has three replicas in total; Cassandra has three per data centre.
+  // AP follows Dynamo (3 replicas in total, so 1 per city); Tunable follows Cassandra (3 per data centre).
   expect(shipped({ scenario: 'india', mode: 'ap' })).toMatchObject({ perRegion: 1 });
   expect(shipped({ scenario: 'india', mode: 'tunable' })).toMatchObject({
     perRegion: 3,
@@ -101,7 +101,7 @@ test('the `asShipped` setting applies the documented defaults of etcd, Cassandra
   });
 });
 
-test('with Cassandra’s defaults, hinted handoff waits for its next periodic run', () => {
+test('hints can be handed off on a periodic timer, as in Cassandra, rather than when a replica returns', () => {
   // Anti-entropy is off, so only hinted handoff makes the replicas converge.
   const scenario = own({
     mode: 'tunable',
@@ -129,7 +129,7 @@ test('with Cassandra’s defaults, hinted handoff waits for its next periodic ru
 });
 
 describe('applying real databases’ defaults (`asShipped`) when some settings are given explicitly', () => {
-  it('`asShipped` overrides neither a value that the scenario sets nor the settings that depend on that value', () => {
+  it('keeps an explicit setting, and does not change the settings that depend on it', () => {
     const scenario = own({ raft: { heartbeat: 70_000 } });
     expect(shipped({ scenario })).toMatchObject({
       heartbeat: 70_000,

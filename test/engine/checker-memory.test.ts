@@ -10,7 +10,7 @@ import { litmus } from '../property/litmus.ts';
 
 test('the linearizability checker keeps the details of recently overwritten versions, and forgets those of older ones', () => {
   const retired = new RetiredVersions();
-  // Clients 0 and 1 stop after 100 operations; client 2 continues.
+  // The first 100 versions are written by clients 0 and 1, and the rest by client 2.
   const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
   const dead = { epoch: 3, failed: false, next: null, fOp: 0, proof: NO_PROOF };
   const epochs = () => versions.map((version) => retired.find(version)?.epoch);
@@ -56,7 +56,7 @@ test('after a mode switch, reading a pre-switch version is a violation once a ne
   ).toBe(7);
 });
 
-test('after a mode switch, the checker accepts a version with no recorded write only once, and only if it predates the switch', () => {
+test('each version written before a mode switch may appear once without a recorded write; later versions may not', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

@@ -135,7 +135,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ]);
   });
 
-  test('the top-left cell is skipped as a label if that puts plausible within-site latencies on the diagonal', () => {
+  test('the top-left cell is treated as a label, not a site, if that gives plausible latencies on the diagonal', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
@@ -156,7 +156,7 @@ describe('parsing a table of round-trip times between sites', () => {
     [[3, 3, 1], undefined],
     [[2, 2, 2], undefined],
   ])(
-    'warns of an even split only if one site holds exactly half of the replicas (replicas per site: %j)',
+    'with %j replicas per site, the even-split warning appears only if one site holds exactly half',
     (replicas, parameters) => {
       const sites = replicas.map((n, i) => ({ ...DEFAULT_DECISION.sites[i]!, replicas: n }));
       const { warnings } = fromFile(JSON.stringify({ version: 1, kind: 'decision', sites }));

@@ -55,7 +55,7 @@ describe(
     ] as const;
 
     test.each(CALCULATED)(
-      'in failure case %s (off: city isolated; apart: pair disconnected), latencies are within 1.5 ms of theory @prove',
+      'simulated latencies in the failure case %s are within 1.5 ms of the theoretical values @prove',
       (failure, round, led) => {
         const times = (rounds: number) => round.map((ms) => rounds * ms);
         const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
@@ -84,7 +84,7 @@ describe(
       },
     );
 
-    test('for monetary data, levels that lose writes are ruled out, and the rest are ranked by latency', () => {
+    test('for money, consistency levels that lose writes are ruled out, and the rest are ranked by latency', () => {
       const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
       expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
       expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
@@ -126,7 +126,7 @@ describe(
 
     test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
       const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-      // Add a lost write to LOCAL_QUORUM's fault-free result (row 3), or it would always be cheaper than Raft.
+      // Add a lost write to LOCAL_QUORUM's fault-free result (row 3). Otherwise it is always cheaper than Raft.
       const [calm, ...others] = grid()[3]!;
       const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
       const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
@@ -168,7 +168,7 @@ describe(
   },
 );
 
-test('a run that branches off another run partway has the same trace hash as one simulated from the start @prove', () => {
+test('a run forked from another run midway has the same trace hash as one simulated from the start @prove', () => {
   const { run, failures } = plan.rows[0]!;
   const until = FAILURE_SPAN.from + 2_000_000;
   const alone = failures.map((interventions) => {
@@ -214,7 +214,7 @@ test('a witness site without clients counts toward the quorum, and has no availa
 });
 
 test.each([10_000, 5_000_000])(
-  'the consistency level comparison builds valid runs for sixteen oddly named sites and a deadline of %i µs',
+  'the consistency level comparison accepts unusual site names, with a request deadline of %i µs',
   (deadline) => {
     const names = [
       'Mumbai',

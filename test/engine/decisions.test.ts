@@ -54,7 +54,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
     invariants: [{ name: 'converged', promisedIn: ['hands-off'] }],
   };
 
-  test('an event with an id has the same effect as one without, and has no effect when it is switched off', () => {
+  test('the id does not change the event’s effect, and lets the event be switched off', () => {
     expect(hashOf(scripted)).toBe(hashOf(having(toCp)));
     expect(hashOf(scripted, { strategy: 'hands-off' })).toBe(hashOf(having()));
     expect(hashOf(scripted)).not.toBe(hashOf(having()));
@@ -71,7 +71,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('re-enabling an event that a strategy (a named group of settings) disables voids that strategy’s guarantee', () => {
+  test('a settings preset loses its guarantee if an event that it disables is re-enabled', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -112,7 +112,7 @@ describe('a setting whose value is a list', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('can choose the Raft voters, which decide which side of a partition is available', () => {
+  test('can set the Raft voters, and thereby which side of a partition is available', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);
@@ -174,7 +174,7 @@ describe('resolving concurrent writes with `join: greatest`', () => {
     expect(balancesOf(simulation, 'main')).toEqual([3, 3, 3]);
   });
 
-  test('is rejected for a key whose data type is not `board` (a departure board)', () => {
+  test('is allowed only for the `board` (departure board) data type', () => {
     expect(problemOf(board, { ...GREATEST, [`${KEYS}.kind`]: 'wallet' })).toMatchObject({
       path: `${KEYS}.join`,
     });

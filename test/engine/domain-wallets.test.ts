@@ -32,7 +32,7 @@ describe('domain invariant checks on a wallet that starts with Rs 100', () => {
     return judgeDomain(history.records, () => 100);
   }
 
-  test('when two payments start from the same version, the one that completes second is reported as the double booking', () => {
+  test('when two payments spend from the same version, the later one to complete is reported as a double booking', () => {
     const { doubleBooking } = judgedAfter([1, 'pay', 5], [2, 'pay', 5], [2, 'ok'], [1, 'ok']);
     expect(doubleBooking).toMatchObject({
       checked: 2,

@@ -18,7 +18,7 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/** A scenario whose strategies (named sets of settings) refer to ids, such as host ids, in every possible way. */
+/** A scenario whose settings presets (`strategies`) use every kind of reference to an id, such as a host's. */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -56,7 +56,7 @@ function chosen(scenario: Scenario, name: string): Scenario {
 
 type Edit = (scenario: Scenario) => Scenario;
 
-/** Edits that each rename one thing: a service, a key, or another id used in a settings preset (`strategies`). */
+/** Edits that each rename one service, key, or other id that a settings preset mentions. */
 function renamings(scenario: Scenario): [string, Edit][] {
   const said = JSON.stringify(scenario.strategies);
   const things = (['site', 'fibre', 'host', 'client'] as const).flatMap((what) =>
@@ -75,7 +75,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  'in scenario “%s”, renaming an id commutes with applying a strategy (a named group of settings) @prove',
+  'in scenario “%s”, renaming an id and applying a settings preset give the same result in either order @prove',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))
@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a strategy (a named group of settings) that selects keys by prefix still applies to a key renamed without that prefix', () => {
+test('a preset that selects keys by prefix still applies to a key after a rename removes that prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {
@@ -126,7 +126,7 @@ test('removing a key, service or client also removes it from every strategy (a n
   expect(bare.invariants?.flatMap(({ promisedIn }) => promisedIn)).not.toContain('say-how-old');
 });
 
-test('when the scenario editor moves an item in its list, a setting path such as `clients.2.deadline` is renumbered', () => {
+test('a setting path such as `clients.2.deadline` is renumbered when the editor changes its item’s index', () => {
   const { timeline } = played;
   const client = merging.clients.findIndex(({ id }) => id === 'kabir');
   const act = timeline.findIndex(({ kind }) => kind === 'heal');
@@ -157,7 +157,7 @@ test('when the scenario editor moves an item in its list, a setting path such as
   expect(paths(withHosts(draft, 'shared', hosts))[2]).toBe('services.shared.hosts.1');
 });
 
-test('removing a timeline event, or the host that it needs, removes the strategies’ settings for that event', () => {
+test('removing a timeline event, or its host, also removes that event’s settings from every preset', () => {
   const draft = builtInDraft('migration')!;
   const settingsFor = ({ strategies = {} }: Scenario, id: string): Setting[] =>
     Object.values(strategies).flatMap((all) => all.filter(({ path }) => path.includes(`.${id}.`)));

@@ -66,7 +66,7 @@ test('a stale read on a host isolated by a message block is attributed to the bl
   });
 });
 
-test('when holding back a message causes a stale read, the read is attributed to that held message', () => {
+test('a stale read caused by a held message is attributed to that message being held', () => {
   const acts = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -111,7 +111,7 @@ test('with clock skew, last-writer-wins discards a payment in favour of an earli
   ]);
 });
 
-test('a request to a paused replica counts toward neither the `total` nor the `sticky` availability metric', () => {
+test('a request to a paused replica is left out of the formal availability metrics if the pause outlasts the request', () => {
   const paused = play(4000, [
     { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
     pay(2000, 'asha'),
@@ -125,8 +125,7 @@ test('a request to a paused replica counts toward neither the `total` nor the `s
     { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
   ]);
   const one = { answered: 1, closed: 1 };
-  // If the replica resumes in time to answer, the request does count toward total availability. Sticky availability
-  // still omits requests sent during a pause.
+  // If the replica resumes in time to answer, the request counts toward total availability but not sticky availability.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 

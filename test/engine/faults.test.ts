@@ -125,7 +125,7 @@ test('an intervention of any kind is rejected if it would change nothing', () =>
     refused({ kind: off, at: now(), pairs });
     done({ kind: on, at: now(), pairs });
     refused({ kind: on, at: now(), pairs });
-    // Faults are directed, so clearing one in the reverse direction changes nothing.
+    // These faults are one-way, so clearing one in the opposite direction changes nothing.
     refused({ kind: off, at: now(), pairs: [['worli', 'bkc']] });
     done({ kind: on, at: now(), pairs: [...pairs, ['worli', 'bkc']] });
     done({ kind: off, at: now(), pairs });

@@ -51,8 +51,8 @@ describe('the invariant that payments neither create nor destroy money', () => {
   test('when money is debited after its payment has already failed, it counts as lost, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // Find the Raft leader of the service that coordinates the payment. The test delays this leader's debit request
-    // until the next leader has already reversed the payment.
+    // Find the payment coordinator's leader, so as to delay its debit request until the next leader has reversed the
+    // payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
       ({ slot, service }) => service === 0 && leader.facts(slot)!.role === 'leader',
@@ -113,7 +113,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
   );
 
   test.each(['saga', 'two-phase', 'growing'])(
-    'a payment above the balance is declined and moves no money, with the payment strategy “%s”',
+    'a payment above the balance is declined and moves no money, with the settings preset “%s”',
     (flow) => {
       const { answers, report } = reported(
         'upi',

@@ -14,7 +14,7 @@ const scenario = {
   clients: microservices.clients.slice(0, 2),
 };
 
-/** A run in which `client` orders food at 1 s, so the saga calls the kitchen at 6 s. Kabir's dish is sold out. */
+/** `client` orders food at 1 s, and the saga calls the kitchen at 6 s. Client Kabir's dish is sold out. */
 function order(client: string, strategy: string | null, ...faults: Intervention[]): Run {
   const change = { kind: 'pay', amount: 200 } as const;
   const act = { kind: 'change', key: `pay:${client}`, change } as const;
@@ -47,7 +47,7 @@ test('when the network loses a saga’s call, the call eventually takes effect o
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a compensated saga call counts as `notApplied`, and a call to a crashed service as neither `applied` nor `notApplied`', () => {
+test('a compensated saga call counts as not applied, while a call to a crashed service stays undetermined', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);
@@ -60,7 +60,7 @@ test.each([
   ['no-key', 1, 4600],
   [null, 0, 4800],
 ])(
-  'a retry before a slow reply charges twice only without an idempotency key (preset: %s, duplicate charges: %i)',
+  'retrying a slow call charges twice only if it has no idempotency key (preset: %s, duplicate charges: %i)',
   (strategy, twice, balance) => {
     const slow = {
       kind: 'set',
@@ -76,7 +76,7 @@ test.each([
   },
 );
 
-test('the money conservation check ignores accounts that hold items rather than money, and detects a lost refund', () => {
+test('the money conservation check ignores accounts that hold items, and detects a lost refund', () => {
   const breaches = (run: Run) =>
     simulateRun(run, null).report.invariants.find(({ name }) => name === 'money-conserved')!
       .breaches;

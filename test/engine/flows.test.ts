@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment that would exceed the limit on acknowledged but undelivered money moves to the `onExceeded` stage', () => {
+  test('a payment is refunded if it would put too much acknowledged but undelivered money at risk', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -151,7 +151,7 @@ test('the money invariant catches a saga that refunds after a timeout without ca
 });
 
 test.each(['payments', 'saga', 'two-phase'] as const)(
-  'the built-in transaction type “%s” behaves the same as a copy of its definition written out in the scenario',
+  'the built-in transaction type “%s” behaves the same when it is defined inline in the scenario',
   (kind) => {
     const timeline = [...PAYMENTS, ...CUT];
     expect(played(shop(own(KINDS[kind].flow!), timeline)).hash).toBe(
@@ -196,7 +196,7 @@ describe('a checkout saga that reserves an item from a stock ledger, then charge
   const buys = (at: number, amount: number) => asks(at, { kind: 'pay', amount });
 
   test.each(['cp', 'ap'] as const)(
-    'in mode %s, the saga releases an unpaid order’s item even if a later order has since reserved another item',
+    'in mode %s, an unpaid order’s item is released even if a later order has reserved one in the meantime',
     (mode) => {
       const orders = [buys(3000, 5000), buys(6500, 100), buys(20_000, 100), buys(22_000, 100)];
       const run = played(shop(own(checkout), [...orders, ...CUT], store(mode)));
@@ -267,13 +267,13 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
     expect(problemOf(path, value)).toMatchObject({ kind, path: `${FLOW}.${at}` });
   });
 
-  test('a transaction definition is required for keys of kind `flow` and forbidden for others', () => {
+  test('a key must have a transaction definition exactly if its data type is `flow`', () => {
     for (const keys of [{ kind: 'flow' }, { kind: 'saga', flow: outbox() }] as const)
       expect(parseScenario(shop(keys))).toMatchObject({ problem: { path: FLOW } });
   });
 
   test.each([en, hiLatn, hi])(
-    'in each language (case %#), the error message names the path and the bad value',
+    'the error message names the path and the bad value (language %#)',
     (words) => {
       const sentence = (path: string, value: string): string => {
         const problem = problemOf(path, value)!;

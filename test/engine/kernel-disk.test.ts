@@ -40,7 +40,7 @@ test('with a zero-latency disk, a background write is durable at once and raises
   expect(heard).toEqual([true]);
 });
 
-test('a replica gets no `synced` event for a write lost in a crash, and a paused replica gets the event only on resume', () => {
+test('a disk write’s `synced` event is cancelled by a crash and postponed by a pause', () => {
   const plan = at({
     100: (_state, _input, out) => out.persistMeanwhile(record('lost')),
     3000: (_state, _input, out) => out.persistMeanwhile(record('kept')),

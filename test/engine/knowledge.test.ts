@@ -38,7 +38,7 @@ function collidingVectors(): readonly [VersionVector, VersionVector] {
   }
 }
 
-test('CRDT replicas with different values are not reported as inconsistent just because their version vectors’ hashes collide', () => {
+test('CRDT replicas are not reported as inconsistent just because their version vectors’ hashes collide', () => {
   const [one, other] = collidingVectors();
   expect(mergeHashOf(one)).toBe(mergeHashOf(other));
   expect(unlike(fakeReplica(one, 5), fakeReplica(other, 6))).toBeNull();

@@ -40,7 +40,7 @@ test('a payment over the limit for uncoordinated spending is refused even when t
 });
 
 test.each(['wallet', 'ledger'] as const)(
-  'in CP mode, a %s declines a payment that exceeds its balance, but lets an `add` of a negative amount overdraw it',
+  'in CP mode, a %s cannot be overdrawn by a payment, but can by adding a negative amount',
   (kind) => {
     const { simulation, answers } = reported(triangle({ mode: 'cp', keys: { stock: { kind } } }), [
       pays(2000, 'east', 901),
@@ -55,13 +55,13 @@ test.each(['wallet', 'ledger'] as const)(
 describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares' }])(
   'a total split into per-replica spending shares, with the data type $kind',
   (keys) => {
-    test('a payment above the replica’s share fails with `share-limit`, and one above the total is declined as `insufficient`', () => {
+    test('a payment is refused with different errors for exceeding the replica’s share and for exceeding the total', () => {
       const { answers } = reported(merged(keys), [pays(100, 'east', 301), pays(200, 'east', 901)]);
       expect(answers).toEqual(['failed share-limit', 'declined insufficient']);
     });
 
     test.each(['ap', 'cp'] as const)(
-      'in mode %s, adding negative amounts cannot take the total stock below zero',
+      'in mode %s, negative additions cannot take the total below zero',
       (mode) => {
         const scenario = merged(keys);
         scenario.services['main']!.mode = mode;
@@ -81,7 +81,7 @@ describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares'
 );
 
 test.each([{}, { join: 'last-writer' as const }])(
-  'the `shares` data type (per-replica quotas) is rejected unless its `join` is `merge`: %j',
+  'the `shares` data type (per-replica quotas) is rejected unless it is set to merge conflicts: %j',
   (join) => {
     expect(parseScenario(triangle({ keys: { stock: { kind: 'shares', ...join } } }))).toMatchObject(
       {

@@ -8,7 +8,7 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
   );
 }
 
-test('when a version’s parent is reported late, the version’s existing descendants also gain that ancestor', () => {
+test('a version’s parent, even if reported late, becomes an ancestor of all that version’s descendants', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(3, 2);

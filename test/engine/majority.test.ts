@@ -31,7 +31,7 @@ function cutOff(service: Partial<ServiceSettings>, timeline: readonly Interventi
   return { formal, south: of('asha'), north: of('ravi'), simulation };
 }
 
-describe('under Raft, only voters count towards the majority in the majority-availability metric', () => {
+describe('the metric of whether a Raft majority is available counts only voters', () => {
   test('the side with two of three voters is available, though it has only two of five replicas', () => {
     const { formal, south, north } = cutOff({ raft: { members: [...SOUTH, 'vashi'] } });
     expect([south, north]).toEqual([1, 0]);
@@ -40,7 +40,7 @@ describe('under Raft, only voters count towards the majority in the majority-ava
   });
 
   test.each(['joint', 'single-server'] as const)(
-    'after a %s membership change during the run, majority availability counts the new voters',
+    'the metric counts the new voters after a membership change (method: %s)',
     (way) => {
       const hosts = [...SOUTH, 'vashi'];
       const named: Intervention = { kind: 'members', at: ms(1000), service: 'main', hosts };

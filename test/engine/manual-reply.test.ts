@@ -38,7 +38,7 @@ test('a reply that the user injects causes no violation if it holds the current 
   });
 });
 
-test('if the user injects a reply that holds an outdated value, it is reported as a stale read', () => {
+test('a user-injected reply with an outdated value is reported as a stale read', () => {
   expect(outcomesOf([answer(600), PAYS, checks(1500)])).toEqual({
     answers: [500, 600],
     violations: ['stale'],
@@ -57,7 +57,7 @@ test('an injected reply is not sent while the client’s host is down', () => {
   expect(outcomesOf([answer(123), down, checks(1500)]).answers).toEqual(['failed']);
 });
 
-test('an injected reply is rejected if the same reply is already pending, or if it does not suit the key’s data type', () => {
+test('an injected reply is rejected if it duplicates a pending one or does not suit the key’s data type', () => {
   const simulation = simulated(runWith([answer(5)]), ms(1000));
   expect(simulation.intervene({ ...answer(5), at: ms(1001) })).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene({ ...answer(), at: ms(1001) })).toBeNull();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-/** The fields that a violation's cause has if it blames the test's first replication message. */
+/** Identifies the test's first replication message, as a violation's cause would name it. */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
 
 function onlyViolation(harness: MeasureHarness): FoundViolation {
@@ -52,7 +52,7 @@ test('a stale read is attributed to lag when the replication message was still i
   harness.wait(5_000);
   harness.check(1);
   harness.deliver(copy);
-  // The lag is 1 µs short of 25 ms, because the read was served 1 µs after its invocation.
+  // The write arrives 25 ms after the read is invoked. The read is served 1 µs after it is invoked.
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'lag', lag: 24_999, missed: paid });
 });
 
@@ -129,7 +129,7 @@ test('a stale read is attributed to a lost hint only if the hint was meant for t
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('if several replicas served a stale read, the cause cites the one that the missed write would have reached first', () => {
+test('a stale read served by several replicas is blamed on the replica that the write should have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);
@@ -161,7 +161,7 @@ test('a violation caused by a dropped message records the time of the drop', () 
   expect(cause).toMatchObject({ reader: blame, at: died });
 });
 
-test('a violation caused by a lagging message records the time of the stale reply', () => {
+test('when replication lag causes a stale read, the cause is dated to the moment of the stale reply', () => {
   const harness = new MeasureHarness();
   const copy = harness.send(harness.pay(0), 0, 1, 30_000);
   harness.wait(5000);

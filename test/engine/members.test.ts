@@ -42,7 +42,7 @@ test('the side of a partition with a majority of the voters is the available one
 });
 
 test.each(['joint', 'single-server'] as const)(
-  'a Raft membership change (method: %s) moves the majority to the other side of the partition',
+  'a Raft membership change (method: %s) changes which side of a later partition has the majority',
   (membership) => {
     const raft = { members: [...SOUTH, 'bkc'], membership };
     const simulation = cutOff(raft, [members(ms(2000), ALL)]);

@@ -102,7 +102,7 @@ describe.each<Mode>(['cp', 'ap'])(
       expect(balances(simulation)).toContain(400);
     });
 
-    test('a duplicated reply still completes the operation successfully', () => {
+    test('an operation still succeeds if its reply is duplicated', () => {
       const simulation = begun();
       interveneOnMessage(simulation, 'double', 'reply');
       simulation.runUntil(PAID_AT + 3 * SECOND);
@@ -200,7 +200,7 @@ describe('an intervention that drops one message, when replayed in the other con
     expect(cautious.faults.messages).toBeUndefined();
   });
 
-  test('the intervention is recorded as having no effect if its target message has already arrived in that mode', () => {
+  test('the drop is recorded as having no effect if the message has already arrived in that mode', () => {
     const quick = again('cp', 'reply');
     expect(firstOperation(quick).outcome).toBe('ok');
     const acts = quick.run.interventions.filter(({ kind }) => kind === 'message');

@@ -58,10 +58,10 @@ test('under random mode switches and faults, every acknowledged payment is eithe
   });
 }, 900_000);
 
-test('a write is not reported as lost if two later payments are still unapplied in the log when the service leaves Raft', () => {
+test('switching from Raft with payments still unapplied in the log does not falsely report a lost write', () => {
   const interventions: Intervention[] = [
-    // These extra payments are never sent; they only use up operation ids. Random delays are derived from those ids,
-    // and the resulting delays reproduce the bug.
+    // These payments are never sent. They use up operation ids, which seed the random delays, so that the timing
+    // reproduces the bug.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
     switchTo('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
@@ -113,7 +113,7 @@ test('after a switch to CP, a minority-side payment is not reported as lost unti
   ]);
 });
 
-test('if a write made after a switch to AP conflicts with a CP write from across a partition, the partition is blamed', () => {
+test('a conflict between writes made before and after a switch to AP is blamed on the partition that separated them', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -128,7 +128,7 @@ test('if a write made after a switch to AP conflicts with a CP write from across
   expect(lostWrites).toMatchObject([{ version: ravi!.id, cause: 'mode-switch' }]);
 });
 
-test('the consistency check for the period since a mode switch ignores conflicts with earlier operations', () => {
+test('the consistency verdict since a mode switch ignores violations that involve operations from before the switch', () => {
   const acts = [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -137,7 +137,7 @@ test('the consistency check for the period since a mode switch ignores conflicts
   ];
   const one = simulationOf('cp', acts);
   one.runUntil(ms(7000));
-  // The only violation involves a payment from before the mode switch, so the period since the switch (`epoch`) is ok.
+  // The run is not linearizable, but the period since the mode switch (`epoch`) is, taken on its own.
   expect(one.measures()).toMatchObject({ verdict: 'violated', epoch: { verdict: 'ok' } });
   const two = simulationOf('cp', [...acts, pay(ms(6000), 'ravi', 1), check(ms(6500), 'asha')]);
   two.runUntil(ms(7000));
@@ -163,7 +163,7 @@ describe('which replicas are reported as being behind after a mode switch', () =
   const paid = Array.from({ length: 20 }, (_, i) => pay(ms(1000) + 40_000 * i, 'asha', 1));
   const later = pay(ms(6000), 'ravi', 10);
 
-  test('the cut-off minority is reported as behind, even though its log from before the switch is longer than the majority’s', () => {
+  test('a cut-off minority is reported as behind, even if its log from before the switch is the longer one', () => {
     const waits = pay(ms(3000), 'asha', 50);
     expect(
       behind(simulationOf('ap', [...paid, cut, waits, switchTo('cp', ms(4000)), later])),

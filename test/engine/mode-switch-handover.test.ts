@@ -23,7 +23,7 @@ const version = (key: Key, time: number): HeldVersion => ({
   stamp: [time, 1],
 });
 
-test('on a mode switch, a Raft replica hands over the state after applying its whole log', () => {
+test('on a mode switch, the state that a Raft replica hands over includes its uncommitted log entries', () => {
   const initial = { x: 500, y: 5 };
   const cluster = new Cluster({ size: 2, initial });
   const entries = [payment(0, 100), payment(0, 100), payment(1, 900)];
@@ -40,11 +40,11 @@ test('on a mode switch, a Raft replica hands over the state after applying its w
   ]);
 });
 
-test('after a switch to Raft, inherited versions that are not yet in the log count as older than logged versions', () => {
+test('after a switch to Raft, a version from before the switch counts as older than any in the log until it is logged', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
-  // Elect replica 0 (pre-vote, then vote). It then sends replica 1 a no-op entry and its data from before the switch.
+  // Elect replica 0 (pre-vote, then vote). It sends replica 1 a no-op and the versions that it inherited.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);

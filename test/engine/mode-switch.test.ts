@@ -82,7 +82,7 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
     expect(balances(simulation)).toEqual(same(470));
   });
 
-  test('if a second cut leaves no side with a majority, switching to CP fails all requests until a majority reconnects', () => {
+  test('if a second cut leaves no majority, requests fail after a switch to CP until a majority reconnects', () => {
     const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
     const simulation = played('ap', ms(10_000), [
       cut(ms(1000)),
@@ -121,7 +121,7 @@ describe('a replica that misses a mode switch', () => {
     },
   );
 
-  test('does not overwrite newer payments with an old, unreplicated one, even after missing two switches', () => {
+  test('does not overwrite newer payments with its own unreplicated payment, even after missing two switches', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
       kind,
       at: ms(1005 + 6000 * i),
@@ -185,8 +185,8 @@ test.each([
         if (from >= 0 && to >= 0) kinds[dueAt < at ? 'before' : 'since'].add(kind);
       },
     };
-    // Pause every host, then resume them all at the instant of the switch. Their overdue timers then make them send
-    // messages at exactly that instant, just before the switch.
+    // Resume paused hosts at the instant of the switch, so that their overdue timers send messages just before it takes
+    // effect.
     const run = runWith(first, [
       ...all('pause', ms(1000)),
       ...all('resume', at),
@@ -223,14 +223,14 @@ describe('a switch to AP during a partition, when custom quorums are too large f
   const settings = ['read', 'write'].map((level) => ({ path: `services.main.${level}`, value: 3 }));
   const after = (mode: Mode) => simulated({ ...runWith(mode, acts), settings }, ms(7000));
 
-  test('if the run began in tunable mode, the switch discards the custom sizes and the minority serves requests again', () => {
+  test('if the run began in tunable mode, the switch resets the quorums and the minority side becomes available', () => {
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
     const [south] = groupsIn(simulation, ISLAND);
     expect(south).toMatchObject({ name: 'south', statement: 'answers-alone' });
   });
 
-  test('if the run began in CP mode, the custom quorum sizes still apply, so the minority is unavailable', () => {
+  test('if the run began in CP mode, the switch keeps the custom quorums and the minority side stays unavailable', () => {
     const simulation = after('cp');
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
     const [south] = groupsIn(simulation, ISLAND);
@@ -250,7 +250,7 @@ test('a replica paused through two mode switches converges after it resumes', ()
   expect(simulation.measures().convergedAt).toBeGreaterThanOrEqual(ms(6000));
 });
 
-test('switching to the mode already in use is rejected during a live run, and does nothing in a scripted run', () => {
+test('switching to the current mode is rejected if the user does it, and has no effect if a script does', () => {
   const simulation = played('cp', ms(1000), []);
   expect(simulation.intervene(switchTo('cp', ms(1001)))).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene(switchTo('ap', ms(1001)))).toBeNull();
@@ -307,10 +307,7 @@ describe('switching the consistency mode mid-run', () => {
     });
   });
 
-  /**
-   * Simulates the run to 9 s and counts the paid and pending payments. `left` lists the distinct totals that the
-   * replicas have debited from the initial 600.
-   */
+  /** Simulates 9 s and counts the paid and pending payments. `left` lists the distinct totals debited at the replicas. */
   function paidOff(
     run: Run,
     parts: FullEngineParts,
@@ -370,8 +367,8 @@ describe('switching the consistency mode mid-run', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // This test needs a commit that only the leader knows of. Skip runs in which the client's replica (0) is a
-    // follower, because it would learn of the commit by relaying the reply.
+    // The test needs a commit that only the leader knows of. If the client's replica (0) were a follower, it would
+    // learn of the commit by relaying the reply.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];

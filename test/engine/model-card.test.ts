@@ -34,7 +34,7 @@ function crossings(scenario: string): number[] {
 }
 
 test.each(['mumbai', 'india'])(
-  'in the %s scenario, observed latencies span the range stated in the summary of modelling assumptions',
+  'in the %s scenario, simulated network latencies match the range that the app states for them',
   (scenario) => {
     const { least, most } = scenarioModelCard(scenarioOf({ scenario })).pairs!;
     const taken = crossings(scenario);

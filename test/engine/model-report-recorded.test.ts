@@ -33,7 +33,7 @@ describe('inferring the reads-from relation of an imported history', () => {
     expect([late.linearizable, late.of('sequential')]).toEqual(['violated', 'ok']);
   });
 
-  test('if two later writes both wrote the value that a read returned, sequential and causal consistency are undecided', () => {
+  test('if a read could come from either of two later writes, sequential and causal consistency are undecided', () => {
     const rows = [...did(1, 'read', 7), ...did(1, 'write', 7), ...did(0, 'write', 7)];
     const { linearizable, of } = judged(0, rows);
     expect([linearizable, of('sequential'), of('causal')]).toEqual([
@@ -43,7 +43,7 @@ describe('inferring the reads-from relation of an imported history', () => {
     ]);
   });
 
-  test('reading a value that a CAS expected but nobody wrote is proved to be an out-of-thin-air read', () => {
+  test('a read is reported as out-of-thin-air if its value was never written and appears only as a CAS’s expected value', () => {
     const { of, ladder } = judged(1, [...did(0, 'cas', [2, 1]), ...did(0, 'read', 2)]);
     expect(of('read-your-writes')).toBe('violated');
     expect(ladder.rungs['read-your-writes'].proof?.kind).toBe('thin-air');
@@ -88,7 +88,7 @@ test('a history’s consistency report counts all operations, and how many of th
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 0 });
 });
 
-test('the read-your-writes check skips a read of another client’s write if the order of the two clients’ writes is unknown', () => {
+test('the read-your-writes check skips a read if it cannot tell whether the value read is older than the client’s own write', () => {
   const { rungs, worst } = modelReportOfRecorded(litmus('A w x 1\nA r x 1\nB w x 2\nA r x 2'))!;
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(worst).toEqual({ k: 0, t: 0 });
@@ -124,7 +124,7 @@ test('when one session writes twice, reading the second value and then the first
   expect(rungs['monotonic-reads']).toMatchObject({ verdict: 'violated', operations: [0, 1, 2, 3] });
 });
 
-describe('the check that reads after the last write return the same value', () => {
+describe('checking that all reads after the last write agree', () => {
   const agreement = (lines: string) => convergenceOfReads(imported(litmus(lines))!.records);
 
   test('gives a verdict only if at least two reads follow the last write', () => {
@@ -135,7 +135,7 @@ describe('the check that reads after the last write return the same value', () =
     expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
   });
 
-  test('gives a verdict after a declined update, but not after an update of unknown outcome', () => {
+  test('is inconclusive if an update’s outcome is unknown, but not if the update was declined', () => {
     const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
       convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;
@@ -160,8 +160,7 @@ test('bounded staleness accepts a read exactly at its version (k) and time (t) b
   const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
   const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;
-  // `first(k, t)` is the first read that breaks the bounds. The read misses 2 writes, and the older one completed 3
-  // events earlier, so it passes at (2, 3) and fails if either bound is lower.
+  // The read is stale by 2 writes and 3 events, so bounds (2, 3) pass and any lower bound reports the read.
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });
 

@@ -142,7 +142,7 @@ function agree(found: readonly (number | null)[], model: readonly (number | null
   });
 }
 
-test('when a consistency level needs k replicas, latency is the round trip to the k-th nearest, with or without cut links @prove', () => {
+test('for a consistency level that needs k replicas, latency is the round trip to the k-th nearest replica @prove', () => {
   fc.assert(
     fc.property(country, level, fc.subarray([...PAIRS]), (drawn, level, apart) => {
       const cut = pairsOf(drawn)
@@ -174,7 +174,7 @@ function checksFrom(scenario: Scenario, at: readonly number[]): number[] {
   return simulation.history.map(({ finishedAt, invokedAt }) => finishedAt - invokedAt);
 }
 
-test('a replica that is blocked in one direction is skipped by the coordinator’s quorum reads until the block ends', () => {
+test('during a one-way block between the coordinator and a replica, quorum reads use the next nearest replica', () => {
   const apart = { pairs: [['city-0-0', 'city-1-0']] as [string, string][] };
   const timeline: Intervention[] = [
     { kind: 'block', at: 2 * SECOND, ...apart },

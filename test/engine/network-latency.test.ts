@@ -57,7 +57,7 @@ test('a link can have a different latency in the reverse direction', () => {
   expect([between(seen, 'ac'), between(seen, 'ca')]).toEqual([[40_000], [34_000]]);
 });
 
-test('message classes can have their own latency, with vote replies separate from requests', () => {
+test('vote requests and vote replies can each be given their own latency', () => {
   const scenario = row();
   scenario.fibres[0]!.classes = { vote: constant(2_000), 'vote-reply': constant(12_000) };
   const seen = times(scenario);

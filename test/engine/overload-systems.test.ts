@@ -63,13 +63,13 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
         expect(values['sold-twice']).toBe(0);
-        // No confirmed booking is lost: berths taken minus berths confirmed to clients is never negative.
+        // No confirmed booking is lost: at least as many berths are taken as were confirmed to clients.
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
   );
 
-  test('in most runs with random crashes and link cuts, the `later` strategy (AP mode) sells some train berths twice', () => {
+  test('in AP mode, most runs with random crashes and link cuts sell some train berths twice', () => {
     expect(
       afterFaults('later').filter((values) => values['sold-twice']! > 0).length,
     ).toBeGreaterThan(seeds.length / 2);
@@ -77,8 +77,8 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
 });
 
 describe('the `big-billion-days` case study of an overloaded online sale', () => {
-  // Each row holds the id of an operator's decision, the minute to which the test postpones it, the minute at which to
-  // measure, and the metric that the delay should lower.
+  // Columns: an operator's decision, the minute it is postponed to, the minute of measurement, and the metric that
+  // should drop.
   const DECISIONS = [
     ['stock-to-ap', 25, 50, 'promised'],
     ['pay-to-ap', 70, 80, 'paid'],

@@ -118,7 +118,7 @@ test('validation rejects a payment coordinator in AP mode, an unknown bank and a
   );
 });
 
-test('switching the payment coordinator to AP mode is rejected, as is a payment to a key that belongs to no bank', () => {
+test('a switch of the payment coordinator to AP, and a payment to an account at no bank, are both rejected', () => {
   const simulation = played(SECOND);
   const at = 2 * SECOND;
   expect(

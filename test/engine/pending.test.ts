@@ -68,7 +68,7 @@ describe('a client with a pending payment', () => {
       learned: { checks: 1, last: { stage: 'deemed' }, told: null, nextAt: s(21) },
       posted: { taken: true, given: false },
     });
-    // The coordinator learns the outcome at 44 s; at 46 s the client's status poll has not told it yet.
+    // The coordinator learns the outcome at 44 s, but the client does not poll again until 49 s.
     const known = at(run, 46).phones['meera']!;
     expect(known).toMatchObject({ stage: 'paid', learned: { told: null, nextAt: s(49) } });
     expect(Math.floor(known.knownAt! / SECOND)).toBe(44);
@@ -82,13 +82,13 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('polls the payment’s status at 90, 180 and 360 s, then stops, under the schedule of NPCI (the UPI operator) @prove', () => {
+  test('polls the status at 90, 180 and 360 s and then stops, if it follows the payment network’s (NPCI) schedule @prove', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
 
-  test('cancels a payment whose request has not reached the coordinator, so the request has no effect if it arrives late', () => {
+  test('cancels the payment if the coordinator has not received it, so that a late delivery has no effect', () => {
     const [hold, release] = [
       { kind: 'message', at: s(3.0005), deed: 'hold' },
       { kind: 'message', at: s(30), deed: 'release' },
@@ -173,12 +173,12 @@ describe('a bank that can process one debit or credit per second', () => {
     expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
-  test('when the payment coordinator limits its calls to the bank, it does not send the second of two overlapping credits', () => {
+  test('if the coordinator limits its calls to the bank, it refuses the second of two overlapping payments', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });
 
-  test('a debit beyond the bank’s capacity is declined with the reason `returned`, not as insufficient funds', () => {
+  test('a debit that exceeds the bank’s rate limit is declined as `returned`, not as insufficient funds', () => {
     const run = begun([pay(3), pay(3.4, 'divya', 'kabir')], slow);
     expect(at(run, 6).phones['divya']).toMatchObject({ why: 'returned', stage: 'dropped' });
   });
@@ -254,7 +254,7 @@ test('a payment’s status shows the bank’s debit and refund even though the b
   expect(at(run, 25).phones['divya']!.posted).toMatchObject({ taken: false, returned: true });
 });
 
-test('validation rejects a rate limit for an unknown bank, and a capacity limit on the card issuer', () => {
+test('validation rejects a limit on an unknown bank, and a `capacity` setting on the `cards` service', () => {
   const problemOf = (run: Run) => {
     const resolved = resolveScenario(run);
     return resolved.ok ? null : resolved.problem.path;

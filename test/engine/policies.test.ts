@@ -263,7 +263,7 @@ describe('a policy reacts only to what its replica can observe, not to the actua
     expect(seenBy(0, { kind: 'cut', at: ms(1500), fibres: ['ac'] }, [SILENT])).toEqual([]);
   });
 
-  test('a replica that can receive but not send triggers its policy’s rule for late replies, not its rule for silent peers', () => {
+  test('a replica that can receive but not send sees its peers’ replies as late, but does not see the peers as silent', () => {
     expect(seenBy(2, muteC(1500), [SILENT])).toEqual([]);
     const [change] = seenBy(2, muteC(1500), [SILENT, LATE]);
     expect(change).toMatchObject({ rule: { id: 'late' }, seen: { silent: [] } });
@@ -292,7 +292,7 @@ describe('a policy that changes the consistency level of one replica during a ru
     expect(outcomesAt(run, 2, 3000)).toEqual(new Set(['ok']));
   });
 
-  test('if one replica lowers its level to ONE, replicas that still use QUORUM return stale reads, which the checker reports', () => {
+  test('if one replica lowers its level to ONE, even the replicas that still use QUORUM return stale reads', () => {
     const stale = (run: Simulation, filter: object) =>
       evaluate({ measure: 'staleReads', ...filter }, run).value;
     const run = until(9, runWith({ rules }, faults));
@@ -339,7 +339,7 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('a policy rule is rated `needless` or `blind` only after five seconds of evidence', () => {
+  test('a policy rule is not rated as a false alarm or as missing an outage until five seconds have passed', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
@@ -349,7 +349,7 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });
   });
 
-  test('a replica’s change of policy rule counts as an oscillation if it is at least the third within 10 s', () => {
+  test('a policy rule change counts as an oscillation if the replica made two others in the previous 10 s', () => {
     const faults = [isolateC(500), rejoinC(1500), isolateC(2500), rejoinC(3500), isolateC(15_500)];
     const run = until(17, runWith({ rules: [SILENT] }, faults));
     expect(evaluate({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);

@@ -11,8 +11,7 @@ import {
 import type { HostOutcomes } from './quorum-prediction-runs.ts';
 
 /**
- * Stride through the list of quorum settings. The thorough suite (`npm run prove`) tests all of them. Normal test runs
- * take every seventh, starting at a different offset for each partition.
+ * With PROVE set, test every quorum setting. Otherwise test every seventh, with a different offset for each partition.
  */
 const STEP = process.env['PROVE'] ? 1 : 7;
 

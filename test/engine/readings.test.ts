@@ -99,7 +99,7 @@ describe('metrics computed from a run with a partition', () => {
     expect(value({ measure: 'lastRead', client, to: read.invokedAt + 1 })).toBe(read.seen!.data);
   });
 
-  test('partition metrics give the partition’s duration, the size of its largest side and how many replicas can serve reads', () => {
+  test('the partition metrics report its duration, its largest side and the number of readable replicas', () => {
     const during = valueIn(at(20, island));
     const readings: Reading[] = [
       { measure: 'partitionTime' },
@@ -119,7 +119,7 @@ describe('metrics computed from a run with a partition', () => {
     expectCount(early, { measure: 'open' }, open);
   });
 
-  test('arithmetic on metrics combines both their values and the operations they count', () => {
+  test('an arithmetic expression over metrics gives the right value and lists the operations behind it', () => {
     const [all, ok] = [{ measure: 'requests' }, { measure: 'ok' }] as const;
     const others = closed.filter((one) => !isOk(one));
     expectCount(run, { op: 'minus', of: [all, ok] }, others);
@@ -192,7 +192,7 @@ describe('consistency metrics', () => {
     expect(versions(moment + 1)).toBe(1);
   });
 
-  test('a metric that names another strategy (a preset of settings) is measured in a separate run with the same seed', () => {
+  test('a metric that asks for another settings preset is measured in a separate run with the same seed', () => {
     const hash = run.traceHash();
     const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
     const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));
@@ -215,7 +215,7 @@ describe('metrics of consistency anomalies', () => {
     expect(valueIn(ap)({ measure: 'breaches', invariant: 'nothing-lost' })).toBeNull();
   });
 
-  test('a filter on the `violations` metric is applied to the operation that revealed each violation', () => {
+  test('filtering the `violations` metric by key counts only the violations on that key', () => {
     const { violations } = ap.measures();
     const ofKey = violations.filter(({ key }) => key === 'wallet-1');
     const revealing = ofKey.map(({ blame }) => ap.operation(blame)!);
@@ -263,7 +263,7 @@ describe('metrics of a double spend: two payments from one balance of 600, made 
   const wallet = { service: 'main', key: 'wallet' };
   const hosts = during.scenario.clients.slice(0, 2).map(({ host }) => host);
 
-  test('each side shows only its own payment, and the side that paid first has missed one write', () => {
+  test('during the partition, each side’s balance reflects only its own payment', () => {
     const of = (measure: 'displayed' | 'missedWrites') =>
       hosts.map((host) => valueIn(during)({ measure, ...wallet, host }));
     expect(of('displayed')).toEqual([200, 300]);
@@ -282,7 +282,7 @@ describe('metrics of a double spend: two payments from one balance of 600, made 
 });
 
 describe('metrics that are computed from the replicas’ stored state', () => {
-  test('a CRDT update counts as lost only while every replica that has it is down @prove', () => {
+  test('a CRDT update counts as lost when the only replica that has it crashes @prove', () => {
     const run = runOf(MERGING, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
     const [whole, crashed] = [at(13, run), at(13, { ...run, interventions: [crash] })];
@@ -345,7 +345,7 @@ describe('metrics of multi-step payments', () => {
     expect([balance(end - 0.2), balance(end)]).toEqual([5000, 5300]);
   });
 
-  test('money is in transit until the credit, and the client learns the outcome from a later status check @prove', () => {
+  test('money counts as in transit until the payee is credited @prove', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     expect([during, after].map((run) => valueIn(run)({ measure: 'moneyInTransit' }))).toEqual([
       300, 0,
@@ -404,7 +404,7 @@ describe('metrics that reconcile payments with balances', () => {
     expect(Math.abs(Math.max(...waits) / 1000 - value!)).toBeLessThan(600);
   });
 
-  test('under last-write-wins, the amount reported as lost equals the acknowledged payments minus the amount actually debited @prove', () => {
+  test('under last-write-wins, the reported loss equals the acknowledged payments minus the actual debits @prove', () => {
     const run = at(70, runOf(PAYTM, { variant: 'wallet', strategy: 'later-wins' }, 1));
     const debited = Object.entries(run.scenario.services['wallet']!.initial).reduce(
       (sum, [key, first]) => sum + first - run.held(0, key)!.data!,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-it('the public API lists five case studies, each with the run shown in its thumbnail and with finite measurements', () => {
+it('the public API lists five case studies, and each reports finite measurements', () => {
   expect(SYSTEMS.map(({ scenario, picture }) => `${scenario.name} ${picture}`)).toEqual([
     'trains cut-cp',
     'merging merge',
@@ -65,7 +65,7 @@ it('list and text edits made during a partition all survive the merge', () => {
 });
 
 it.each([7, 8])(
-  'replicas converge after the partition heals, and “likes” are lost only under last-write-wins, with seed %i',
+  '“likes” converge after a partition, and are lost only under last-write-wins (seed %i)',
   (seed) => {
     const { likes, lost, lowest, highest } = shown(merging, 'together', seed);
     expect({ lost, lowest, highest }).toEqual({ lost: 0, lowest: likes, highest: likes });

@@ -130,7 +130,7 @@ test.each([
     },
   ],
 ])(
-  'the summary of case study %s, run %s, at %i s matches the numbers of an earlier release @prove',
+  'case study %s gives the same summary figures as an earlier release (run %s, at %i s) @prove',
   (name, run, seconds, numbers) => {
     const { runs, told } = SYSTEMS.find(({ scenario }) => scenario.name === name)!;
     const simulation = createSimulation(

@@ -7,7 +7,7 @@ import { microservices } from '../../src/engine/systems/microservices/scenario.t
 import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
-/** Each deliberately faulty saga strategy must cause an inconsistency within this many random fault schedules. */
+/** The number of random fault schedules within which each faulty saga variant must be caught. */
 const SEARCHED = 40;
 const FAULTS_UNTIL = 9 * SECOND;
 const GIVE_UP_AT = 60 * SECOND;
@@ -163,7 +163,7 @@ describe.each([
   }, 600_000);
 
   test.each(Object.entries(wrong))(
-    'under the faulty strategy %s, some random schedule ends with this inconsistency: %s',
+    'with the faulty design %s, some random fault schedule causes this inconsistency: %s',
     (strategy, symptom) => {
       const seeds = Array.from({ length: SEARCHED }, (_, i) => i + 1);
       expect(seeds.some((seed) => disagreements(settled(seed, strategy)).includes(symptom))).toBe(

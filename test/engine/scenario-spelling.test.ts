@@ -36,7 +36,7 @@ const fullWidth = (text: string): string =>
 
 /** Fields whose spelling is never normalized, because they hold free text or values that are matched by prefix. */
 const FREE = new Set(['note', 'path', 'payees']);
-/** Fields that define a new name. Their letter case is never normalized. */
+/** Fields that declare a name rather than refer to one. Their letter case is never normalized. */
 const DECLARES = new Set(['id', 'name', 'region', 'by']);
 const ofWords =
   (change: (text: string) => string): Retype =>
@@ -52,18 +52,21 @@ const VARIANTS: Readonly<Record<string, Retype>> = {
     typeof value === 'string' && !FREE.has(field) ? ` ${value}\u00a0` : value,
 };
 
-describe.each([...BUILT_IN, RICH])('spelling variations of the scenario $name', (scenario) => {
-  test.each(Object.entries(VARIANTS))(
-    'the scenario parses the same when its file is rewritten with %s @prove',
-    (_, retype) => {
-      expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
-    },
-  );
+describe.each([...BUILT_IN, RICH])(
+  'the scenario $name written with different but equivalent spellings',
+  (scenario) => {
+    test.each(Object.entries(VARIANTS))(
+      'the scenario parses the same when its file is rewritten with %s @prove',
+      (_, retype) => {
+        expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
+      },
+    );
 
-  test('normalizing the spelling of a scenario that is already spelled correctly changes nothing', () => {
-    expect(respelledScenario(scenario)).toEqual(scenario);
-  });
-});
+    test('normalizing the spelling of a scenario that is already spelled correctly changes nothing', () => {
+      expect(respelledScenario(scenario)).toEqual(scenario);
+    });
+  },
+);
 
 test('a scenario file’s field names and units are case-insensitive', () => {
   const { duration: _, detectionDelay, ...rest } = mumbai;
@@ -101,7 +104,7 @@ test('parsing fixes the case of operation names and converts numeric strings to 
 });
 
 test.each(['Two cities', 'दो शहर', 'Café <b>&</b> 🌧', '東京/大阪: "A"'])(
-  'the scenario name %s is accepted and survives a share link',
+  'the scenario name %s is accepted and is preserved in a share link',
   (name) => {
     const run = opened({ ...mumbai, name: ` ${name}\n` });
     expect(run.scenario).toMatchObject({ name });

@@ -77,7 +77,7 @@ test('if two keys have violations, the earlier violation is reported', () => {
   }
 });
 
-test('no proof of a violation is computed if it would involve thousands of interdependent operations', () => {
+test('a violation is reported without a proof if the proof would need thousands of operations', () => {
   const put = Array.from({ length: 3000 }, (_, at) => whole(1, 'enqueue', at, at, 'a'));
   const judged = judgeLinearizable(queues([...put.flat(), ...whole(1, 'dequeue', null, -1, 'a')]));
   expect(judged).toMatchObject({ verdict: 'violated', firstBad: 6001, witness: null });

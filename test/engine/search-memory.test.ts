@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Configurations } from '../../src/engine/checker/search/configurations.ts';
 
-test('the linearizability search’s cache retains every configuration and counts its comparisons', () => {
+test('the linearizability search’s cache recognizes every search state added to it', () => {
   const known = new Configurations();
   const all = Array.from({ length: 1000 }, (_, at) => [at % 7, at]);
   for (const each of all) expect(known.add(each, [1, 1])).toBe(true);
@@ -10,7 +10,7 @@ test('the linearizability search’s cache retains every configuration and count
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('the linearizability search revisits a state only if the new path uses fewer unknown-outcome operations of some kind', () => {
+test('the linearizability search revisits a state only if it has used fewer unknown-outcome operations of some kind', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

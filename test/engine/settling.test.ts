@@ -97,7 +97,7 @@ describe('violations of eventual consistency', () => {
     expect(eventually({ at: HEAL + ms(3000), dynamo: NO_REPAIR })).toBe('violated');
   });
 
-  test('when anti-entropy skips some keys, the violation is reported once every pair of replicas has had time to sync', () => {
+  test('if a bug makes anti-entropy skip keys, a violation is reported, but only after the replicas have had time to sync', () => {
     const keys = Array.from({ length: 24 }, (_, i) => `wallet-${i}`);
     const change = { kind: 'pay', amount: 1 } as const;
     const asked = keys.map((key, i): Intervention => {

@@ -64,7 +64,7 @@ describe('a Raft learner that receives log entries at fixed intervals', () => {
       simulation.runUntil(3990 * MS);
       expect(applied(simulation, 1)).toBe(shipped);
       expect(applied(simulation, 2)).toBeGreaterThan(shipped + 10);
-      // All requests are answered: between log shipments, heartbeats tell the learner which leader to forward to.
+      // The learner can still forward every request, because heartbeats tell it who the leader is.
       expect(value(simulation, 'unanswered')).toBe(0);
     },
   );
@@ -76,7 +76,7 @@ describe('a Raft learner that receives log entries at fixed intervals', () => {
 });
 
 describe('a forced takeover, in which a replica claims Raft leadership without an election', () => {
-  test('writes that were not yet replicated are lost, and are reported as lost even while the old primary is still down', () => {
+  test('unreplicated writes are reported as lost, even while the old primary is still down', () => {
     const simulation = played(
       ASYNC,
       [{ kind: 'crash', at: 3500 * MS, host: 'a' }, takeover(5 * S, 'b')],
@@ -124,7 +124,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
   });
 
-  test('a takeover by the current leader removes an unreachable follower from the voters, so waiting writes are acknowledged', () => {
+  test('the current leader can use it to drop an unreachable voter, so that waiting writes are acknowledged', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
@@ -138,9 +138,9 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
   });
 
-  test('a takeover by the current leader serves the requests that were queued during a leadership transfer', () => {
+  test('requests queued during a stalled leadership transfer are served after the leader itself forces a takeover', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
-    // The transfer's target, `b`, replies at 3,028 ms and is cut off before the payment's log entry reaches it.
+    // The transfer's target, `b`, replies at 3,028 ms but is cut off before it gets the first payment.
     const timeline = [
       transfer(3 * S, 'b'),
       asks(3025 * MS, 'a', 'pay'),
@@ -222,7 +222,7 @@ describe('failover and replication metrics', () => {
     expect(value(calm, 'longestOutage')).toBe(0);
   });
 
-  test('the reported split-brain time matches the time with two leaders, sampled every 10 ms', () => {
+  test('the split-brain time metric equals the time during which two leaders are active', () => {
     const pause = [
       { kind: 'pause', at: 5 * S, host: 'a' },
       { kind: 'resume', at: 6 * S, host: 'a' },
@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('if a settings preset assigns a client to another service, its scripted moves to hosts outside that service are dropped', () => {
+test('a client’s scripted move is dropped if a settings preset puts the client in a service that lacks the target host', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -373,7 +373,7 @@ test('if a settings preset assigns a client to another service, its scripted mov
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('a client that reads from a learner replica can miss another client’s writes, unless session guarantees are on', () => {
+test('reading back another client’s writes from a learner replica can return stale data, unless session guarantees are on', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],

@@ -29,7 +29,7 @@ test('if a run’s settings select several strategies (named presets of settings
   expect(boardsOf([choose('say-how-old'), choose('guess')])).toEqual({ mode: 'ap' });
 });
 
-test('a run’s mode and settings override its strategy (a named preset of settings), whichever is listed first', () => {
+test('a run’s own mode and settings override its preset (`strategy`), regardless of their order', () => {
   expect(boardsOf([choose('guess')], { mode: 'tunable' }).mode).toBe('tunable');
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
@@ -114,7 +114,7 @@ test('a strategy (a named preset of settings) is accepted if its settings are va
   expect(parseScenario(scenario).ok).toBe(true);
 });
 
-test('an invariant’s `promisedIn` list may name only strategies (presets of settings) that the scenario defines', () => {
+test('an invariant can be declared as guaranteed only under settings presets that the scenario defines', () => {
   const { strategies: _, ...without } = trains;
   expect(parseScenario(trains).ok).toBe(true);
   expect(parseScenario(without)).toMatchObject({

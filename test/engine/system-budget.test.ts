@@ -23,7 +23,7 @@ const triesOf = (action: (step: number) => object) =>
   }));
 const switching = triesOf((step) => ({ kind: 'mode', mode: step % 2 ? 'cp' : 'ap' }));
 
-test('validating 1,024 demo steps that alternate between two modes builds each distinct scenario only once', () => {
+test('validating a case study builds each distinct scenario only once, however many demo steps use it', () => {
   expect(systemOf({ ...mumbai, system: { tries: switching } })?.record.tries).toHaveLength(16);
   expect(resolutions()).toBe(3);
 });

@@ -137,7 +137,7 @@ test('validating a case study reports references to hosts, keys, metrics and tex
 });
 
 // Append a new case study to this list only when it is released.
-test('the released scenarios keep the indices that share links refer to', () => {
+test('released built-in scenarios keep their list positions, because share links refer to them by index', () => {
   expect(BUILT_IN.slice(0, 12).map(({ name }) => name)).toEqual([
     'mumbai',
     'mumbai-island-cut',
@@ -173,13 +173,13 @@ describe('the message shown at the end of a case study’s run', () => {
     [1, ['some']],
     [2, ['many', 'some']],
   ])(
-    'when the metric is %s, the first matching message is shown, and if that message sets `continues`, so is the next match',
+    'for the metric value %s, shows the first matching message, and also the next match if the first sets `continues`',
     (n, keys) => {
       expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
     },
   );
 
-  test('a demo’s closing message takes priority over the case study’s, but only if its condition holds', () => {
+  test('a demo’s own closing message replaces the case study’s default one, but only if its condition holds', () => {
     expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);
     expect(endingOf({ endings }, tried, { n: 0 })).toEqual(['none']);
     expect(endingOf({}, tried, { n: 0 })).toEqual([]);

@@ -74,7 +74,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
 });
 
 test('a case study’s expected result is not met if the fault that it depends on is never triggered', () => {
-  // Remove the strategy, so that no two-phase commit is ever prepared and the fault never triggers.
+  // Drop the two-phase commit preset (`strategy`), so that the fault, which waits for a prepare, never fires.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);

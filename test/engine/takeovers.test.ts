@@ -59,7 +59,7 @@ describe.each([
       },
     );
 
-    test('an automatic takeover overrides an earlier takeover that the new leader knows about', () => {
+    test('an automatic takeover overrides an earlier one if the replica taking over knows about it', () => {
       const crash = { kind: 'crash', at: 2 * S, host: 'a' };
       expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
     });
@@ -123,7 +123,7 @@ describe('a multi-step payment during the failover of a service that it calls', 
   }
 
   test.each([100_000, 4])(
-    'reports a payment as lost if the new primary lacks its debit (snapshot every %i log entries) @prove',
+    'is reported as lost if its debit is missing from the new primary (snapshot every %i log entries) @prove',
     (snapshotAfter) => {
       const simulation = played(shop(snapshotAfter), 2900 * MS);
       expect(simulation.measures().lostWrites).toEqual([]);
@@ -137,7 +137,7 @@ describe('a multi-step payment during the failover of a service that it calls', 
     },
   );
 
-  test('during split brain, the `notApplied` filter finds the debits that are missing from the new primary', () => {
+  test('during split brain, a metric can select the acknowledged payments whose debits the new primary lacks', () => {
     const simulation = played(shop(100_000), 3900 * MS);
     const { operations } = evaluate({ measure: 'ok', notApplied: ['debit'] }, simulation);
     expect(operations).toEqual(missingFromBooks(simulation));

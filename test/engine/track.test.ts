@@ -24,7 +24,7 @@ describe('metrics of the values that clients read over time', () => {
     ['largestRise', 1],
     ['largestDrop', -1],
   ] as const)(
-    'the metric %s finds the largest change in its direction between consecutive reads, and the read that saw it',
+    'the metric %s gives the largest such change between consecutive reads, and the read that saw it',
     (measure, sign) => {
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);
@@ -58,7 +58,7 @@ describe('metrics of the values that clients read over time', () => {
     },
   );
 
-  test('`largestDrop` never compares reads by different clients, and `valueAge` is null for a client that made no reads', () => {
+  test('the largest drop in value is measured per client, and a client with no reads has no value age', () => {
     expect(evaluate({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
     expect(
       evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,

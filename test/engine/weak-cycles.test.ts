@@ -5,7 +5,7 @@ import type { OrderEdge } from '../../src/engine/checker/weak/cycle.ts';
 const path = (...places: readonly number[]): OrderEdge[] =>
   places.slice(1).map((to, at) => ({ from: places[at]!, to, why: 'session' }));
 
-test('cycle detection finds a cycle in a graph where two cycles are joined by a long path', () => {
+test('a cycle is detected in a graph where a long path joins two cycles', () => {
   const between = Array.from({ length: 100 }, (_, at) => at);
   const edges = [...path(...between), ...path(100, 101, 100, 0), ...path(99, 102, 103, 102)];
   const found = contradictionIn(104, edges)!;

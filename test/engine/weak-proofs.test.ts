@@ -139,20 +139,20 @@ test.each(CASES)(
   },
 );
 
-test('a transaction that reads 1, 2, then 1 again violates read committed and is blamed', () => {
+test('a transaction that reads 1, 2, then 1 again is reported as the cause of a read committed violation', () => {
   // prettier-ignore
   const sees = [['r', 'x', 1], ['r', 'x', 2], ['r', 'x', 1]] as const;
   const { rc } = judgeTransactions(transactionsOf([[sees], [[['w', 'x', 1]]], [[['w', 'x', 2]]]]));
   expect(rc).toMatchObject({ verdict: 'violated', proof: { operations: [0, 1, 2], blame: 0 } });
 });
 
-test('the proof that two updates conflict in real time includes the write that both of them read', () => {
+test('the proof of a real-time conflict between two updates includes the write whose value both read', () => {
   const { records } = imported(litmus('A w x 1\nA u x 1 2\nB u x 1 3'))!;
   const proof = new WeakModels(transactionsOfRecords(records)).proofInTime([1, 2]);
   expect(proof).toMatchObject({ kind: 'cycle', operations: [0, 1, 2], blame: 2 });
 });
 
-test('when a write fails after its value was read, the proof reports a read of a value that nobody wrote (`thin-air`)', () => {
+test('reading the value of a failed write is reported as a `thin-air` read', () => {
   const rungsWhere = (history: RecordedHistory, refused: number) => {
     const { records } = imported(history)!;
     return modelReportOf(

@@ -34,7 +34,7 @@ test.runIf(existsSync(file)).each([
   // Values repeat in this file, so a read's writer is often ambiguous.
   'fuzz-cas',
 ])(
-  '%s: the linearizability verdict matches the recorded one, and no weaker model’s verdict contradicts it',
+  'on the dataset %s, the linearizability verdict is as expected and the weaker models’ verdicts are consistent with it',
   (name) => {
     const lines = readFileSync(recorded(name), 'utf8').trim().split('\n');
     let unknown = 0;

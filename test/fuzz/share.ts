@@ -1,6 +1,6 @@
 /**
- * One fuzzing process: `node share.mjs READER FROM TO MEASURED` feeds the parser `READER` one input per seed in that
- * range and prints JSON. For the first `MEASURED` inputs it also measures the work, with V8's coverage counters.
+ * One fuzzing process: `node share.mjs READER FROM TO MEASURED` feeds the parser READER one input per seed from FROM to
+ * TO, and prints JSON. V8 coverage counts the work for the first MEASURED inputs.
  */
 import { Session } from 'node:inspector/promises';
 import { Dice } from '../../src/engine/swarm/dice.ts';
@@ -18,7 +18,7 @@ export interface ShardResult {
   readonly grown: number;
 }
 
-/** Work may grow in proportion to an input's length, so for a longer input it is counted per this many characters. */
+/** Long inputs may take proportionally more work, so their work is counted per this many characters. */
 const WORK_UNIT = 40_000;
 
 const [name, from, to, measured] = process.argv.slice(2);

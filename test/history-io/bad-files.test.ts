@@ -155,7 +155,7 @@ describe('an unreadable line in a history file', () => {
   });
 
   test.each([0, 1, 2])(
-    'invalidates the whole history if each line is one event (bad line at index %i)',
+    'in a file with one event per line, a bad line at index %i invalidates the whole history',
     (damaged) => {
       const lines = [
         '{"process":0,"type":"invoke","f":"write","value":1}',

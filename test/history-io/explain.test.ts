@@ -39,7 +39,7 @@ describe('the explanation of a violation', () => {
   });
 
   it.each(all)(
-    'has the expected sentences and writing system in the language %s',
+    'in the language %s, names the conflicting operations and uses the right alphabet',
     (language, own) => {
       const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
       expect(first).toContain('read → 0');
@@ -102,7 +102,7 @@ describe('the explanation of a violation without a cycle', () => {
     ).toContain('A saw what B would have written, but B was refused.');
   });
 
-  it('suggests a valid value for a read that returned a value that nobody wrote', () => {
+  it('for a read of a never-written value, says what the read could validly have returned', () => {
     expect(explanationOf(...didRead(1, 7))).toContain(
       'Nothing that was done before A ended explains its answer. A could rightly have answered 0.',
     );

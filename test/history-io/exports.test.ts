@@ -89,7 +89,7 @@ test.each(CASES)(
   },
 );
 
-test('the export test cases cover every scenario, valid and violating runs, and unchecked keys @prove', () => {
+test('the export tests cover every built-in scenario and every verdict @prove', () => {
   expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
   expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });
@@ -110,7 +110,7 @@ test('when UPI payments are made one after another, checking their exported hist
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('reading a payment order that the bank itself updated is not reported as a thin-air read @prove', () => {
+test('a read of a version that the service itself wrote, not a client, is not reported as a thin-air read @prove', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

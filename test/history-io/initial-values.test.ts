@@ -106,12 +106,12 @@ describe('inference of a key’s initial value from a history', () => {
   const asTable = (...steps: string[]): string[] =>
     steps.flatMap((step) => [`0 invoke txn [${step}]`, `0 ok txn [${step}]`]);
 
-  test('the inferred value is unaffected by a later write of the same value to another key', () => {
+  test('a value read first counts as the key’s initial value, even if it is later written to another key', () => {
     expect(verdictAndWarnings([...reads('rice', '6'), ...writes('tea', 6)])).toEqual(['ok']);
     expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
   });
 
-  test('a read of a value written only to another key is a violation, with a warning about the assumed initial value', () => {
+  test('reading a value that was written only to another key is a violation, and raises an initial-value warning', () => {
     const mixed = [...writes('tea', 6), ...reads('rice', '6')];
     expect(verdictAndWarnings(mixed)).toEqual(['violated', 'initial-rejected']);
     expect(verdictAndWarnings(mixed, { init: 6 })).toEqual(['ok']);

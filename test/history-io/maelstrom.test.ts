@@ -16,7 +16,7 @@ const reads = (process: number, value: string | number): string[] => done(proces
 const final = (process: number, value: string | number): string[] =>
   reads(process, `${value}, :final? true`);
 
-test('a Maelstrom history without plain reads is recognized as multi-key from a compare-and-set or a transaction', () => {
+test('a Maelstrom history’s keys can be detected from a compare-and-set or a transaction, without any plain read', () => {
   const keyed = (key: number) =>
     edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
   expect(judged(keyed(8)).judgement.verdict).toBe('ok');
@@ -33,7 +33,7 @@ test.each([
   ],
   ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
 ])(
-  'an anomaly that Jepsen’s model ignores leaves the verdict `ok` but raises the warning %s',
+  'an anomaly that Jepsen would ignore raises the warning %s without failing the check',
   (kind, events) => {
     const text = edn(
       ...done(0, 'write', '[8 1]'),
@@ -148,7 +148,7 @@ describe.each([
     }
   });
 
-  test('the report suggests this model only for a history that converges but is not linearizable', () => {
+  test('the report suggests this model for a non-linearizable history only if the history converges', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);

@@ -1,6 +1,6 @@
 /**
- * Checks that importers never silently misread a status. After one completion's status is changed or a field is added,
- * the import must match the reference checker's verdict, be rejected or give a warning.
+ * Checks that importers never silently misread an operation's status. After a status is changed or a field is added,
+ * the import must get the right verdict, fail or warn.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -137,7 +137,7 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // A status in Porcupine's `Input` field is an unknown field to the importer, so it always gives a warning.
+    // The importer does not expect a status in Porcupine's `Input`, so one placed there always gives a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

@@ -39,7 +39,7 @@ describe('reading histories in Jepsen’s EDN format', () => {
     expect(history).toEqual({ id: 'file', model: 'cas-jepsen', init: null, events: EVENTS });
   });
 
-  test('a [key value] pair is split into key and value, and a reply may carry an error instead of the pair', () => {
+  test('an operation’s :value of the form [key value] is split into key and value', () => {
     const text = `
       {:process 0, :type :invoke, :f :read, :value [7 nil]}
       {:process 1, :type :invoke, :f :cas, :value ["x" [1 2]]}

@@ -33,7 +33,7 @@ test.runIf(isThere).each([
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
 ])(
-  'each recorded history in %s keeps its first violating event when imported from its original file format',
+  'each history in %s has the same first violating event when imported in its original file format',
   (name, write) => {
     const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
     const verdicts = lines.map((line) => {

@@ -51,7 +51,7 @@ describe.each([
     [{ Err: 'ErrMaybe' }, 'ok', 'ok'],
     [{ Ok: false, Error: 'context deadline exceeded' }, 'ok', 'ok'],
   ])(
-    'if a put returns %j, the verdict is %s when a later read sees the old value, and %s for the new value',
+    'a put that returns %j gives the verdict %s if a later read misses it, and %s if that read sees it',
     (output, old, fresh) => {
       const reading = (Value: string) =>
         verdictAndWarnings(write(put('a'), put('b', output), get({ Value })));
@@ -104,7 +104,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'a get with the ambiguous output %j makes the verdict "unknown" only if that get could change the verdict',
+    'a get with the ambiguous output %j makes the verdict unknown only if the verdict depends on that get',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);

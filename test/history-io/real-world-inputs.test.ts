@@ -113,7 +113,7 @@ test.each([
   ['starts before the transfer', '0 invoke read nil', '1 invoke transfer'],
   ['starts during the transfer', '1 invoke transfer', '0 invoke read nil'],
 ])(
-  'a bank history’s initial balances are inferred from a read that overlaps a transfer (the read %s)',
+  'a bank history’s initial balances are inferred when a read overlapping a transfer %s',
   (_, first, second) => {
     const transfer = '{:from :a, :to :b, :amount 10}';
     const spelled = (event: string): string =>

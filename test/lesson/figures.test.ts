@@ -104,7 +104,7 @@ test('the lesson’s diagram marks a train departure board as stale only once it
   ]);
 });
 
-test('a lesson diagram that compares two runs has one row per run, from the paying client to the reader or the leader', () => {
+test('a lesson diagram that compares two runs has one row per run', () => {
   expect(boxes(lessonOf('beat'), 3)).toEqual([
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',

@@ -47,7 +47,7 @@ describe('the correct answer to a lesson’s prediction question is computed fro
     expect(rightIn({ ...example, run: { ...example.run, settings } })).toEqual([2]);
   });
 
-  test('when a higher starting balance changes the run’s outcome, none of the question’s options is correct', () => {
+  test('no option is marked correct if changed settings lead to an outcome that the question does not offer', () => {
     const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
     const marks = [...walkLesson({ ...example, run: { ...example.run, settings } })];
     expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.sees': 800 } });
@@ -186,7 +186,7 @@ describe('the metrics that a lesson reads from its run', () => {
       [0, 400, 0, 0],
     ],
   ])(
-    'report each client’s acknowledged and debited amounts when Asha’s unanswered payment %s',
+    'report each client’s acknowledged and debited totals when a payment that got no reply %s',
     (_, interventions, books) => {
       expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
     },

@@ -127,7 +127,7 @@ describe('the exercises of the built-in lessons', () => {
     },
   );
 
-  test('in the quorum lesson, every W and R that keeps the minority side of the partition available causes violations', () => {
+  test('in the quorum lesson, every choice of W and R that keeps the minority side available causes violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
     const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
@@ -141,7 +141,7 @@ describe('the exercises of the built-in lessons', () => {
 describe('the lesson that challenges the learner to beat the CAP theorem', () => {
   const beat = builtInLesson('beat')!;
 
-  test('names the guarantee that each possible pair of replies to the writer and the reader would break', () => {
+  test('shows which guarantee is lost for each way of answering the writer and the reader', () => {
     const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
     const lost = judged.map(({ answers, worlds }) => [
       answers.confirms,
@@ -158,7 +158,7 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
     ]);
   });
 
-  test('without the partition, the only correct quiz answer is “Yes, if Delhi waits for the repair”', () => {
+  test('if its partition is removed, the quiz’s correct answer becomes “Yes, if Delhi waits for the repair”', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],

@@ -20,8 +20,8 @@ import { openAppHarness } from '../worker/app-harness.ts';
 vi.setConfig({ testTimeout: 120_000 });
 
 /**
- * A share link from engine revision 4. It resolves conflicts over seats in the `merging` scenario by `last-writer`,
- * which is no longer valid.
+ * A share link from engine revision 4, with a setting that is no longer valid: `last-writer` conflict resolution for
+ * the seats in the `merging` scenario.
  */
 const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
 
@@ -56,7 +56,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('data type `shares` without `join: merge` is migrated in a run from an older engine, but rejected in a new run (%s)', (_, written, stock) => {
+])('outdated settings for the data type `shares` are migrated in an old run, but rejected in a new one (%s)', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);

@@ -69,8 +69,8 @@ function ofExpression(code, node) {
 }
 
 /**
- * Mutates a condition by negating it and, if it guards an early exit, by replacing it with `false`. Negation is skipped
- * as redundant for binary, logical and unary expressions.
+ * Negates a condition, except a binary, logical or unary expression, where that is redundant. A condition that guards
+ * an early exit is also replaced with `false`.
  */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;

@@ -53,7 +53,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     }
   });
 
-  test('reports that AP with a periodic commit log meets the SLA, but loses writes through conflicts and restarts @prove', () => {
+  test('reports that AP with a periodic commit log fails the checklist items on conflicts and crash recovery @prove', () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));
@@ -111,7 +111,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
   });
 
-  test('the readiness checklist’s capacity check is decided by a run at twice the normal load @prove', () => {
+  test('the readiness checklist judges capacity by a run at twice the normal load @prove', () => {
     const capacityAt = (serviceMicros: number) => {
       const plan = planBattery(
         runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }),

@@ -75,7 +75,7 @@ describe(
         const { from, to } = found!.faults[0]!;
         for (const fault of found!.faults) expect(fault).toMatchObject({ from, to });
         for (const { faultSince } of suspicions) expect(faultSince).toBe(from);
-        // The cuts heal just after the last request has failed.
+        // The cut links are repaired within 100 ms after the last request finishes.
         const finished = simulation.history.map(({ finishedAt }) => finishedAt);
         expect(to - Math.max(...finished)).toBeGreaterThan(0);
         expect(to - Math.max(...finished)).toBeLessThanOrEqual(ms(100));

@@ -184,7 +184,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
     const run = planted(mode, [cut(ISLAND), { kind: 'heal', at: 7 * SECOND, fibres: ISLAND }]);
     const incident = incidentOf(run);
 
-    test('has counts by cause that add up to the number of failed or inconsistent requests', () => {
+    test('the report’s counts per cause add up to the number of failed or inconsistent requests', () => {
       const simulation = simulated(run, UNTIL);
       const { violations, lostWrites, marks } = simulation.measures();
       const wrong = new Set([
@@ -220,7 +220,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('the incident report gives one detection time to network links that are cut a microsecond apart', () => {
+test('the incident report gives the same detection time for links that are cut a microsecond apart', () => {
   const cuts = [...ISLAND, 'airoli'].map((fibre, i) => ({ ...cut([fibre]), at: at + i }));
   const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
   const { noticedAt } = events[ISLAND.length - 1]!;

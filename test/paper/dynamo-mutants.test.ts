@@ -171,7 +171,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));
-    // Replica 2 misses the write but still gets heartbeats. Its read must be fresh or report at least 1 s of staleness.
+    // Replica 2 misses the write but gets heartbeats. Its read must be fresh, or report being 1 s or more old.
     nodes.drop(0, 2);
     nodes.run(SECOND);
     const id = nodes.invoke(2, read());

@@ -98,7 +98,7 @@ test('last writer wins: one of two acknowledged concurrent writes is discarded a
   expect([...dropped]).toEqual([south]);
 });
 
-test('with skewed clocks, a write can be overwritten by one that finished before it began', () => {
+test('with skewed clocks, an earlier write can win over a later one', () => {
   const slow = -10 * SECOND;
   const nodes = new Cluster(3, { read: 'ONE', write: 'ONE' }, [0, slow, slow]);
   nodes.invoke(0, write(500));

@@ -76,7 +76,7 @@ test('a Raft replica’s preset initial term and log survive a crash', () => {
   expect(raft.boot(0, config, journal)).toMatchObject({ term: 1, log: { length: 2 } });
 });
 
-test('a Dynamo read that was already answered is answered again if retried while some replicas have yet to reply', () => {
+test('a retried Dynamo read gets a second reply, even if the first attempt is still waiting for some replicas', () => {
   const nodes = new dynamo.Cluster(3, { read: 'ONE', readFanout: 'all' });
   const id = nodes.invoke(0, dynamo.read());
   const answers = (): number => nodes.log.filter((line) => line.includes('  answer')).length;
@@ -106,7 +106,7 @@ test('when a read repair is acknowledged after its read timed out, the client ge
   expect(nodes.held()).toEqual([500, 500, 500]);
 });
 
-test('a coordinator with a lagging clock still overwrites its stored version with a new write', () => {
+test('a new write replaces the stored version even if its coordinator’s clock is behind', () => {
   const nodes = new dynamo.Cluster(3, {}, [0, -SECOND / 2]);
   for (const [replica, data] of [500, 400].entries()) {
     nodes.perform(replica, dynamo.write(data));

@@ -56,10 +56,7 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   /** Stop once the 10 % miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
   const HOPELESS = 8;
 
-  /**
-   * Races the two miners. Returns the 90 % miner's chain height at the last moment when the 10 % miner was level or
-   * ahead.
-   */
+  /** The 90 % miner's chain height at the last moment when the 10 % miner was not behind. */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -87,8 +84,8 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
           return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
-      // The full test run (PROVE) simulates enough races to show that the approximate probabilities printed in the
-      // Bitcoin paper are more than 3 standard deviations off.
+      // The Bitcoin paper prints approximate probabilities. With PROVE set, there are enough races to show that they
+      // are off by over 3 standard deviations.
       if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
     },
   );
@@ -158,7 +155,7 @@ describe('Nakamoto consensus after a partition', () => {
     expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
   });
 
-  test('a payment from a discarded fork does not count as undone while a crashed replica still has it in its chain', () => {
+  test('a payment on a discarded fork is not reported as lost while a crashed replica’s chain still has it', () => {
     const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
     run.runUntil(110 * SECOND);
@@ -227,7 +224,7 @@ test('a blockchain payment counts as rolled back exactly when it was confirmed b
   expect(total).toBeGreaterThan(100);
 });
 
-test('a service keeps its confirmed balances when it leaves a blockchain mode, and cannot switch into one', () => {
+test('a service can switch out of a blockchain mode, keeping its balances, but not into one', () => {
   const to = (mode: string) =>
     ({ kind: 'switch', at: 60 * SECOND, service: 'main', mode }) as Intervention;
   for (const mode of ['cp', 'ap']) {

@@ -114,7 +114,7 @@ describe('a Paxos proposer', () => {
     const id = nodes.invoke(0, pay(400));
     for (const kind of ['paxos-prepare', 'paxos-read', 'paxos-propose', 'paxos-commit'] as const) {
       nodes.exchange(0, 1, kind);
-      // Only two of five replicas have answered, so the next round has not started.
+      // Two replies out of five are not a majority, so the proposer is still in the same round.
       expect(nodes.flights.at(-1)!.message.kind).toBe(kind);
       expect(nodes.replies.has(id)).toBe(false);
       nodes.exchange(0, 2, kind);
@@ -198,7 +198,7 @@ describe('a Paxos proposer', () => {
     expect(balanceAt(nodes, 2, WITHOUT_N0)).toBe(200);
   });
 
-  test('backs off after losing to a higher ballot, then retries with a ballot above the winner’s even if its clock is behind', () => {
+  test('after losing to a higher ballot, backs off and retries with a still higher one, even if its clock is behind', () => {
     const nodes = serial(3, {}, [0, 0, 60 * SECOND]);
     nodes.perform(2, pay(100), WITHOUT_N0);
     const id = nodes.perform(0, pay(100));
@@ -317,7 +317,7 @@ describe('Paxos within one region (the LOCAL_SERIAL level)', () => {
   const regions = ['west', 'west', 'west', 'east', 'east', 'east'];
   const LOCAL = { read: 'LOCAL_SERIAL', write: 'LOCAL_SERIAL', regions } as const;
 
-  test('asks only its own region, and commits to all regions', () => {
+  test('sends Prepare only within its own region, but commits to all regions', () => {
     const nodes = serial(6, LOCAL);
     nodes.invoke(0, pay(400));
     expect(nodes.flights.map(({ to }) => to).toSorted((a, b) => a - b)).toEqual([1, 2]);
@@ -330,7 +330,7 @@ describe('Paxos within one region (the LOCAL_SERIAL level)', () => {
     ['one region', 1, ['declined', 'ok']],
     ['two regions', 3, ['ok', 'ok']],
   ])(
-    'two concurrent payments that together overdraw a balance both succeed only in different regions (%s)',
+    'two concurrent payments can overdraw a balance only if they are made in different regions (%s)',
     (_, rival, outcomes) => {
       const nodes = serial(6, LOCAL);
       const ids = [nodes.invoke(0, pay(400)), nodes.invoke(rival, pay(400))];

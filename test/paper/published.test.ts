@@ -80,8 +80,8 @@ function part({ published, scenarios }: Experiment, name: string) {
 type Part = ReturnType<typeof part>;
 
 /**
- * Runs the experiment and returns the published results that it fails to reproduce. Rows in `settles` must fit their
- * tolerance at 2 standard deviations; the others need only come within 4 standard deviations of it.
+ * Returns the published results that the experiment fails to reproduce. Rows in `settles` must be confirmed at 2
+ * standard deviations; the others must not be refuted at 4.
  */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
@@ -110,7 +110,7 @@ describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const)
       expect(names.flatMap((name) => contradicted(part(experiment, name), few))).toEqual([]);
     });
 
-    test('when a scenario is deliberately made wrong, a few runs are enough to contradict the published results @prove', () => {
+    test('a deliberately wrong scenario contradicts the published results within a few runs @prove', () => {
       const [name, change] = few.mistake;
       const right = part(experiment, name);
       const wrong = { ...right, scenarios: { [name]: change(right.scenarios[name]!) } };
@@ -123,7 +123,7 @@ test.each([
   ['fits', 104, 101, 107],
   ['differs', 106, 105.5, 106.5],
   ['differs', 130, 110, 190],
-  // Rated `open` (undecided): the estimate 106 is outside 100 ± 5%, but its confidence interval is partly inside.
+  // The verdict is `open` (undecided): 106 is outside 100 ± 5%, but its confidence interval is partly inside.
   ['open', 106, 103, 109],
   // These rows are `open` (undecided): the estimate matches, but its confidence interval is too wide to confirm it.
   ['open', 100, 90, 112],
@@ -139,7 +139,7 @@ test.each([
 /** An experiment may use up to this many times its default number of runs. If it is still undecided, the test fails. */
 const MAX_RUNS_FACTOR = 60;
 
-/** Adds runs, up to `most`, until each published row is clearly within or outside its tolerance. */
+/** Adds runs, up to `most`, until each published result is clearly confirmed or refuted. */
 async function settle(asked: Part, most: number): Promise<ExperimentSample[]> {
   const samples: ExperimentSample[] = [];
   const open = (): boolean => {

@@ -102,7 +102,7 @@ describe('Raft client sessions, which deduplicate retries (§8, dissertation 6.3
     expect(cluster.value(2)).toBe(400);
   });
 
-  test('when a payment is retried at a new leader that has it uncommitted in its log, it is applied only once', () => {
+  test('a retried payment is applied once, even if the new leader already has it as an uncommitted entry', () => {
     const cluster = elected({ size: 3, initial: { x: 500 }, settings: { preVote: false } });
     cluster.invoke(0, pay(100), 0, 0);
     cluster.deliver(0, 1);
@@ -233,7 +233,7 @@ describe('Raft client requests during elections and partitions', () => {
     expect(answers(cluster, relayed)).toMatchObject([{ outcome: 'unknown', why: 'stepped-down' }]);
   });
 
-  test('a forwarded write has an unknown outcome if its leader is lost', () => {
+  test('a forwarded write has an unknown outcome if the leader crashes before replying', () => {
     const cluster = elected({ size: 5 });
     const id = cluster.invoke(3, write(7));
     cluster.deliver(3, 0);

@@ -56,9 +56,9 @@ test('under Raft, a payment’s latency is one disk write plus the network round
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });
 
-test('under Raft, no acknowledged write is lost when all hosts crash, at each of 15 crash times', () => {
-  // Only the second host has a fast disk. A leader that wrongly counted itself towards the majority before its own
-  // fsync would usually acknowledge writes stored on the second host alone.
+test('under Raft, no acknowledged write is lost when all hosts crash together', () => {
+  // Only one host has a fast disk. This exposes a leader that counts itself towards the majority before its own fsync:
+  // it would acknowledge writes that only the fast host has stored.
   let confirmed = 0;
   for (let at = 1500; at < 1600; at += 7) {
     const timeline = PLACES.flatMap((host, i) => outage(host, (at + 2 * i) * MS, (at + 300) * MS));

@@ -165,7 +165,7 @@ test.each([
   [100_000, 300_000, [50_000, 200_000]],
   [150_000, 150_000, [1, 1]],
 ])(
-  'a Raft election timer that is preset to %i µs elapsed runs only for the remainder',
+  'a Raft replica that starts with %i µs of its election timeout already elapsed waits only for the rest',
   (elapsed, max, left) => {
     const past = { term: 2, log: [1, 2], elapsed };
     const cluster = new Cluster({ size: 3, settings: { electionTimeoutMax: max }, past });

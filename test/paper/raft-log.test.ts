@@ -28,9 +28,12 @@ test('appends to a Raft log and to its clone do not affect each other', () => {
   ]);
 });
 
-test.each([0, 5])('an append restores no truncated Raft log entry (first index %i)', (first) => {
-  const log = logFrom(first, [1, 1, 2, 2]);
-  truncateFrom(log, first + 2);
-  appendEntry(log, { term: 3, kind: 'no-op' });
-  expect(termsOf(log)).toEqual([1, 1, 3]);
-});
+test.each([0, 5])(
+  'appending to a truncated Raft log does not bring back the removed entries (first index %i)',
+  (first) => {
+    const log = logFrom(first, [1, 1, 2, 2]);
+    truncateFrom(log, first + 2);
+    appendEntry(log, { term: 3, kind: 'no-op' });
+    expect(termsOf(log)).toEqual([1, 1, 3]);
+  },
+);

@@ -108,14 +108,14 @@ test('a new leader does not revert a membership change whose request it missed',
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a membership request that looks like a no-op to a stale leader is still applied after that leader is re-elected', () => {
+test('a membership request that a stale leader sees as a no-op takes effect once that leader is re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // Replica 0, the stale leader, missed the membership change above, so this request looks like a no-op to it.
+  // Replica 0, the stale leader, missed the change above, so this request looks like a no-op to it.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);
@@ -142,8 +142,7 @@ test('Raft dissertation 4.2.2: a leader commits its own removal without counting
   cluster.configure([1, 2]);
   for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // Replica 1 stores the entry that removes the leader. The entry stays uncommitted, because the leader's own copy does
-  // not count.
+  // With replica 1's copy alone, the removal stays uncommitted: the leader's own copy does not count.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');

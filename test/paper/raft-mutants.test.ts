@@ -25,8 +25,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // To reproduce Figure 8 of the Raft paper, old-term entries must reach followers without the new leader's no-op. So
-  // use 65 of them: one more than fits in a message.
+  // Figure 8 of the Raft paper needs old-term entries to reach followers without the new leader's no-op. So use 65
+  // entries, one more than fits in a message.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {
@@ -214,8 +214,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       for (const id of [2, 3]) cluster.exchange(1, id);
       cluster.cut([0, 3, 4], [1, 2]);
       cluster.stabilize();
-      // Replica 0 needs three timeouts to be elected. The first makes it step down. The second starts a term in which
-      // replica 3 has already voted. The third, which wins, happens inside `elect`.
+      // Replica 0 steps down on its first timeout and loses the election on its second, as replica 3 has already voted
+      // in that term. It wins on the third, inside `elect`.
       cluster.timeout(0);
       cluster.timeout(0);
       cluster.stabilize();

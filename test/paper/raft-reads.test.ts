@@ -57,7 +57,7 @@ describe('Raft leader leases (dissertation 6.4.1)', () => {
   });
 
   test.each(['stays up', 'restarts'])(
-    'when a follower has acknowledged the leader and then %s, it grants no vote until the lease expires',
+    'a follower that acknowledges the leader and then %s grants no vote until the lease expires',
     (how) => {
       const cluster = elected({ size: 3, settings: { ...lease, preVote: false } });
       cluster.cut([0], [1, 2]);

@@ -199,7 +199,7 @@ test('§5.3 lost entries are resent after the next heartbeat', () => {
   expect(cluster.value(1)).toBe(2);
 });
 
-test('an AppendEntries message, even if resent, is attributed to the client request it carries, but a heartbeat is not', () => {
+test('an AppendEntries message is attributed to the client request that it carries, even when resent', () => {
   const cluster = elected({ size: 2 });
   const id = cluster.invoke(0, write(7));
   expect(serves(cluster.take(0, 1).message)).toBe(id);

@@ -24,7 +24,7 @@ const NAMES = new Map<unknown, string>([
   [null, 'nil'],
 ]);
 
-/** Builds a driver for one replica. At height 1, replica r proposes in round r. Messages to itself arrive at once. */
+/** A driver for one replica, whose messages to itself arrive at once. At height 1, replica r leads round r. */
 function replica(self = 3, byzantine: number[] = [], seed?: number) {
   const config = {
     replicas: [0, 1, 2, 3],
@@ -155,7 +155,7 @@ test.each([
   },
 );
 
-test('Algorithm 1, line 28: a locked replica prevotes for another block only if it got 2f + 1 prevotes after the locked round', () => {
+test('Algorithm 1, line 28: a locked replica prevotes for another block only after 2f + 1 prevotes for it in a later round', () => {
   const one = replica().lockA();
   one.proposal(2, B, 1);
   one.votes('prevote', 2, B, [0]);
@@ -201,7 +201,7 @@ test('Algorithm 1, line 36: prevotes that arrive after a nil precommit make the 
   expect(one.state()).toMatchObject({ locked: null, valid: { block: A, round: 0 } });
 });
 
-test('Algorithm 1, lines 34, 44, 47, 57: no timeout ends a round without 2f + 1 votes, and timeouts grow each round', () => {
+test('Algorithm 1, lines 34, 44, 47, 57: a round times out only after 2f + 1 votes, and the next round’s timeout is longer', () => {
   const one = replica();
   one.step({ kind: 'invoke', request: payment(1) });
   expect([...one.timers]).toEqual([['propose', 300]]);
@@ -315,7 +315,7 @@ test('a commit message commits all of its blocks, even if the replica already ha
   expect(one.state().block).toBe(chain.at(-1));
 });
 
-test('over many failed rounds, the message log stays bounded but keeps the prevotes for the valid block', () => {
+test('over many failed rounds, the message log stays bounded but keeps the votes for the valid block', () => {
   const one = replica().lockA();
   const sizes = Array.from({ length: 40 }, (_, index) => {
     for (const kind of ['prevote', 'precommit']) one.votes(kind, index + 1, null, [0, 1, 2]);

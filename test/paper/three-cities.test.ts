@@ -164,7 +164,7 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   },
 );
 
-test('a SERIAL (Paxos) write takes four quorum round trips and a read three, while LOCAL_SERIAL stays in one city @prove', () => {
+test('a SERIAL (Paxos) write takes four quorum round trips and a read takes three; LOCAL_SERIAL stays in one city @prove', () => {
   const serial = measured(levels('SERIAL'));
   expectTimes(serial.payment, [100, 120, 100], 0.5);
   expectTimes(serial.check, [75, 90, 75], 0.5);

@@ -83,7 +83,7 @@ test('a Dynamo message’s size grows with the number of versions or Merkle hash
   expect(dynamo.bytes({ kind: 'merkle', depth: 1, nodes }) - empty).toBe(24);
 });
 
-test('`carries` returns the ids of the versions in a message that its receiver may store', () => {
+test('`carries` lists the ids of the versions that a message delivers for storage', () => {
   const held = version('a', []);
   expect(dynamo.carries({ kind: 'copy', owner: 0, version: held })).toEqual([5]);
   expect(dynamo.carries({ kind: 'read-reply', operation: 7, version: held })).toEqual([]);

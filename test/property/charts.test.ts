@@ -99,7 +99,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('a chart’s shaded band for a kind of fault stays open exactly while such a fault is active @prove', () => {
+test('a chart shades a fault’s band as ongoing exactly while a fault of that kind is active @prove', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const host = fc.constantFrom(...hosts);
   const act: fc.Arbitrary<Intervention> = fc.oneof(
@@ -138,7 +138,7 @@ test('a chart’s shaded band for a kind of fault stays open exactly while such 
   });
 });
 
-test('a chart’s shading for a pause ends when the host crashes, and for clock skew when the clock is reset', () => {
+test('in a chart, a pause’s shading ends when the host crashes, and a clock skew’s shading ends when the clock is reset', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,

@@ -18,7 +18,7 @@ test.each([
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
 ])(
-  'in random histories with %o (lies: percent of random replies), the checker flags the same event as the oracle @prove',
+  'the checker and the oracle flag the same event in random histories with %o (lies = percent of random replies) @prove',
   (shape) => {
     forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
       const events = historyFrom(ns, shape);
@@ -33,7 +33,7 @@ test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
 ])(
-  'in random histories with %o (lies: percent of random replies), a violation’s witness is itself non-linearizable',
+  'a violation’s proof is non-linearizable on its own, in random histories with %o (lies = percent of random replies)',
   (shape) => {
     let found = 0;
     forAll(3000, numbers, (ns) => {
@@ -59,8 +59,8 @@ test('a cloned checker and its original evolve independently @prove', () => {
   const verdicts = (checker: RegisterChecker, events: readonly HistoryEvent[]) =>
     events.map((event) => checker.push(event));
   forAll(1000, numbers, numbers, fc.nat(100), (ns, other, share) => {
-    // Builds two histories with a common prefix, after which the checker is cloned. The clone checks the rest of
-    // `branch`, and only then does the original check the rest of `events`.
+    // Build two histories with a common prefix. Clone the checker after the prefix, then give the rest of `branch` to
+    // the clone and the rest of `events` to the original.
     const events = historyFrom(ns);
     const common = ns.slice(0, Math.floor((ns.length * share) / 100));
     const branch = historyFrom([...common, ...other]);
@@ -145,7 +145,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('after a violation, an operation that was already pending does not determine the register’s current value', () => {
+test('an operation that began before a violation does not decide which of the conflicting versions is current', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -159,7 +159,7 @@ test('after a violation, an operation that was already pending does not determin
   expect(told.run(5, 'read', 2)).toBe('stale');
 });
 
-test('when a version was overwritten so long ago that the checker has discarded it, a read of it is still rejected', () => {
+test('the checker rejects a read of a version so old that it no longer tracks it', () => {
   const told = new CheckerDriver();
   // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
@@ -196,14 +196,14 @@ test.each([
   ['a read of', true, [1, 2, 3]],
   ['an update based on', false, [1, 3, 4]],
 ])(
-  'if two updates fork from a version that the checker has discarded, the witness includes %s the first one',
+  'when two updates fork from a version that the checker discarded, the witness includes %s the first update',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);
     if (read) told.run(2, 'read', 1);
     told.run(4, 'update', 1);
     told.invoke(3, 'update');
-    // This read makes the checker discard version 0. The pending update then claims to have read version 0.
+    // This read makes the checker discard version 0, on which the pending update turns out to be based.
     told.run(5, 'read', 4);
     expect(told.ok(3, 'update', 0)).toBe('fork');
     expect(told.last!.operations).toEqual(proof);

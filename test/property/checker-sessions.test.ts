@@ -65,7 +65,7 @@ class SessionDriver {
   }
 }
 
-test('a session guarantee’s verdict goes from unknown to ok after one checkable read', () => {
+test('read-your-writes is `unknown` until the client reads after writing, and then `ok`', () => {
   const driver = new SessionDriver();
   const version = driver.write(0, 'x');
   expect(driver.checker.status(0)['read-your-writes'].verdict).toBe('unknown');
@@ -133,7 +133,7 @@ describe('detecting session guarantee violations', () => {
     expect(driver.checker.latest(9)).toEqual(driver.found);
   });
 
-  test('dependencies between clients are checked only for the first 32 clients', () => {
+  test('session guarantees that depend on other clients’ writes are checked only for the first 32 clients', () => {
     const kinds = [31, 32].map((client) => {
       const driver = new SessionDriver();
       // The first read returns a version from before checking began, so the checker does not know its dependencies.
@@ -179,8 +179,7 @@ describe('session guarantees with failed or concurrent writes', () => {
       driver.update(0, 'wallet', INITIAL);
       const theirs = driver.update(1, 'wallet', INITIAL);
       driver.read(0, 'wallet', theirs);
-      // A positive `sign` orders versions by ascending id, and a negative one by descending id. Client 0 read the
-      // version with the higher id, so its read is stale only if `sign < 0`.
+      // Client 0 read the version with the higher id, which is the older one only if `sign < 0`.
       expect(driver.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
       const { undecided } = driver.checker.status(0)['read-your-writes'];
       expect(undecided).toBe(sign === 0 ? 1 : 0);

@@ -228,15 +228,15 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
   const missingCount = (held: Content, ...words: readonly string[]) =>
     missing!(held, words.map(confirmed), initial(0));
 
-  test('an inserted string counts as lost if its letters appear only in another order, or if the text has too few of them', () => {
+  test('an inserted string counts as lost unless the text has its own copy of those letters, in the same order', () => {
     expect(missingCount(page('on '), 'on ')).toBe(0);
     expect(missingCount(page('no '), 'on ')).toBe(3);
     expect(missingCount(page('on ', 'no '), 'on ', 'on ', 'no ')).toBe(3);
-    // The letters of "once" cannot also stand for a separately inserted "on".
+    // The "on" inside "once" does not count as the separately inserted "on".
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('a fully merged text lacks no characters, and an unmerged replica lacks at most those typed at other replicas', () => {
+  test('a fully merged text has lost no characters, and an unmerged one at most those typed at other replicas', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
     forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {

@@ -54,7 +54,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
       const [alone, among] = [randomDraws(0), randomDraws(12)];
       expect(among.size).toBeGreaterThan(alone.size * 1.5);
       for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
-      // Adding a crowd must not remove any random draw for the access latency of clients 0 and 1.
+      // The two existing clients must still make all the same random draws for their access latency.
       const access = [...alone.keys()].filter((key) => /^access [01] /.test(key));
       expect(access.length).toBeGreaterThanOrEqual(4);
       expect(access.filter((key) => !among.has(key))).toEqual([]);

@@ -48,7 +48,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // The worst violation is the read whose total is furthest off, the earliest on a tie. `missing` omits only an empty
+    // The worst violation is the earliest read whose total is furthest off. The read `missing` lacks only an empty
     // account, so its total is correct.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
@@ -79,13 +79,13 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     expect(judgeBank(init, later).verdict).toBe('ok');
   });
 
-  test('when a read finds a wrong total after 10,000 transfers, a violation is reported without blaming any transfer', () => {
+  test('a wrong total is reported without blaming any transfer when there are too many transfers to search', () => {
     const transfers = Array.from({ length: 10_000 }, (_, i) =>
       done(1, 'transfer', i % 2 ? move('a', 'b', 10) : move('b', 'a', 10)),
     );
     const off = operationsFrom(...transfers.flat(), ...didRead(2, { a: 50, b: 50, c: 1 }));
     expect(judgeBank(init, off)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
-    // Even with only 40 transfers, the search for half-applied ones is too large, so `blame` stays empty.
+    // Even 40 transfers are too many to search for half-applied ones, so `blame` stays empty.
     const few = operationsFrom(...transfers.slice(0, 40).flat(), ...didRead(2, { ...init, c: 1 }));
     expect(judgeBank(init, few)).toMatchObject({ verdict: 'violated', first: { blame: [] } });
   });
@@ -105,7 +105,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     ).toEqual([3]);
   });
 
-  test('the number of transfers blamed for a violation is at least one, and at most the number that were half applied', () => {
+  test('a wrong total is blamed on at least one transfer, and on no more transfers than were half applied', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -216,7 +216,7 @@ describe('checking reads of a counter against its adds', () => {
     expect(judgeCounter(0, many).first).toMatchObject({ found: 6, expected: 5 });
   });
 
-  test('a read is valid only if the value that it returns can be reached by applying some subset of the pending adds', () => {
+  test('a read must return the total of some subset of the pending adds', () => {
     const open: Row[] = [
       [1, 'invoke', 'add', 5],
       [2, 'invoke', 'add', 10],
@@ -228,7 +228,7 @@ describe('checking reads of a counter against its adds', () => {
     expect(between.first).toMatchObject({ found: 12, expected: 10, blame: [0, 1] });
   });
 
-  test('with too many pending adds to try every subset, a read need only lie between the lowest and highest possible sum', () => {
+  test('if too many adds are pending to try every subset, any read between the lowest and highest possible sum is accepted', () => {
     const open = [-2000, -3, ...Array.from({ length: 50 }, (_, at) => at + 1)].map(
       (amount, at): Row => [at, 'invoke', 'add', amount],
     );
@@ -237,7 +237,7 @@ describe('checking reads of a counter against its adds', () => {
     expect([-5000, -1000, 1000, 5000].map(expected)).toEqual([-1996, undefined, undefined, 1282]);
   });
 
-  test('a failed add does not change the expected value, but an add of a negative amount does', () => {
+  test('the expected value ignores failed adds and includes negative ones', () => {
     const failed = operationsFrom([1, 'invoke', 'add', 5], [1, 'fail', 'add'], ...didRead(2, 5));
     expect(judgeCounter(0, failed).verdict).toBe('violated');
     const less = operationsFrom(...done(1, 'add', -2), ...didRead(2, 5));

@@ -41,7 +41,7 @@ const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraf
 const hashOf = (run: Run, until: number): string => simulated(run, until).traceHash();
 
 test.each(BUILT_IN.map(({ name }) => name))(
-  'the built-in scenario %s converts to a valid editor draft with the same trace hash @prove',
+  'the built-in scenario %s loads into the editor without errors and still produces the same trace @prove',
   (name) => {
     const draft = draftFromRun(runOf({ scenario: name }))!;
     expect(problemsOf(draft)).toEqual([]);
@@ -138,7 +138,7 @@ test('removing or renaming an entity in a scenario draft leaves no dangling refe
   });
 });
 
-test('renaming a bank service updates its customers’ addresses @prove', () => {
+test('renaming a bank service also updates the references to its accounts @prove', () => {
   const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
   expect(problemsOf(next)).toEqual([]);
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
@@ -219,7 +219,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
     ['south', 2],
     ['north', 4],
   ]);
-  // The user picks the links to cut one at a time, so a partial selection may not partition the network.
+  // While the user is still picking links to cut, those picked so far may not partition the network.
   const cutting = (before: Scenario, fibres: string[]) =>
     syncCutSides(before, withValue(before, ['cuts', 0, 'fibres'], fibres));
   const one = cutting(mumbai, ['harbour']);
@@ -234,7 +234,7 @@ test('a named partition’s sides keep their names across topology edits', () =>
   for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 
-test('the three-city template uses the same latencies as the India scenario, and defines a partition to isolate each city', () => {
+test('the three-city template has the India scenario’s latencies and a predefined partition for each city', () => {
   const cities = citiesDraft();
   const india = builtInDraft('india')!;
   for (const { id, latency } of cities.fibres) {

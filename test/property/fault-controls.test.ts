@@ -116,7 +116,7 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
     });
   });
 
-  it('a set of blocked pairs is described as a single pair, a two-way block, all from one host, all to one host, or many', () => {
+  it('a set of blocks is classified by its shape, such as two-way or all from one host', () => {
     const name = (host: string): string => host;
     expect(PAIR_SETS.map((pairs) => describeHostPairs(pairs, HOSTS, name).kind)).toEqual([
       'one',
@@ -128,7 +128,7 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
     expect(groupHostPairs(PAIR_SETS[2]!, HOSTS)).toHaveLength(1);
   });
 
-  it('a host is classed as unable to send (or receive) exactly when every pair from (or to) that host is blocked', () => {
+  it('a host is classed as unable to send (or receive) exactly when all its outgoing (or incoming) traffic is blocked', () => {
     forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
       const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
       const network = { faults, groups: [] };
@@ -145,7 +145,7 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
   });
 });
 
-it('the path of a `set` intervention parses back to its setting and target, and a loss rate is rounded to six decimals', () => {
+it('a `set` intervention’s path parses back to its setting and target', () => {
   const fraction = fc.double({ min: 0, max: 1, noNaN: true });
   forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
     const intervention = setIntervention(what, 'harbour', value);

@@ -1,4 +1,4 @@
-/** Decodes random numbers into a well-formed history on two keys, with mostly random results. */
+/** Generates a well-formed two-key history from random numbers. Most operations' results are arbitrary. */
 import { History } from '../../src/engine/history/recorder.ts';
 import type { OperationInvocation } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';

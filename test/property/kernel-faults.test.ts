@@ -98,7 +98,7 @@ test('a paused host defers messages and timers, and handles them in order on res
   expect(kernel.flights(0).map(({ fate }) => fate)).toEqual(['waiting', 'waiting']);
 });
 
-test('a message handled on resume can reset or cancel timers that expired during the pause', () => {
+test('when a paused replica resumes, handling a message can reset or cancel timers that expired in the pause', () => {
   const patient: ReplicaScript = (_state, input, out) => {
     if (input.kind === 'started') {
       out.setTimer('set anew', 150, 150);

@@ -207,7 +207,7 @@ test('no two messages share the same random latency sample, however their causal
   const recorder = ({ purpose, key }: RecordedDraw): void => {
     if (purpose === 'latency') keys.push(key.join(' '));
   };
-  /** Floods the network for four hops: each receiver sends two `copy` messages and one `vote` to each peer. */
+  /** Floods the network for four hops: on each message, a replica sends three more to every peer. */
   const flood: ReplicaScript = (state, input, out) => {
     const hops = input.kind === 'deliver' ? Number(input.message.kind) : 0;
     if (input.kind === 'started' ? state.self > 0 : hops === 4) return;

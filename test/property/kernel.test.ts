@@ -157,7 +157,7 @@ test('a crash loses unsynced journal records and the sends that were waiting for
   ]);
 });
 
-test('after a restart, outgoing messages do not wait for the sync of a journal record lost in the crash', () => {
+test('after a restart, outgoing messages are not held up by an unsynced journal record that was lost in the crash', () => {
   const act = at({
     100: (_state, _input, out) => out.persist(record('lost')),
     3000: (_state, _input, out) => out.send(1, record('free')),

@@ -6,7 +6,7 @@ import { forAll } from '../for-all.ts';
 
 const VIEWPORT = { width: 390, height: 437 };
 
-test('a label stays within the viewport, and does not cover its target if there is room on any side of the target', () => {
+test('a label stays within the viewport, and avoids covering its target whenever there is room', () => {
   const between = (min: number, max: number) => fc.integer({ min, max });
   const cases = fc.record({
     width: between(20, 380),

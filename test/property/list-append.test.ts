@@ -214,7 +214,7 @@ test.each(PLANTED)(
   },
 );
 
-test('anomalies that need real-time or process order get the suffix -realtime or -process', () => {
+test('an anomaly that depends on real-time or process order gets the suffix -realtime or -process', () => {
   const write = { at: 0, type: 'ok', steps: [{ f: 'append', key: 'p', value: 1 }] } as const;
   const read = { at: 1, type: 'ok', steps: [{ f: 'r', key: 'p', value: [] }] } as const;
   const named = (a: number | string, b: number | string) => {

@@ -67,8 +67,8 @@ test('no violation is blamed on clock skew or an injected bug in a run that has 
 }, 600_000);
 
 /**
- * An AP run with `n` replicas per key and no read repair, in which `host` crashes at `at`. It stays down for 3 s, the
- * length of the hint window.
+ * An AP run with `n` replicas per key and no read repair, in which `host` goes down at `at` for 3 s. Hinted handoff
+ * covers an outage of exactly that length.
  */
 function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
@@ -89,7 +89,7 @@ test('when only a fallback replica stored a lost write, the loss is blamed on a 
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('when a write is stored as a hint for a crashed replica, a read that misses it is blamed on the crash, not clock skew', () => {
+test('a read that misses a write hinted for a crashed replica is blamed on the crash, not on clock skew', () => {
   const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
   // Replica 3 owns the key. Because it crashed, the write was stored on a fallback replica.
@@ -98,7 +98,7 @@ test('when a write is stored as a hint for a crashed replica, a read that misses
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);
 });
 
-test('a write that last-write-wins discards on arrival is reported as replaced by the winning concurrent write', () => {
+test('a write lost to last-write-wins is reported with the concurrent write that replaced it', () => {
   const simulation = simulated(oneCrash(2, 1, 'andheri', 24_884_552), 29 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 28_344_940);
   expect(lost).toMatchObject({ data: 19_955, cause: 'concurrent-lww' });

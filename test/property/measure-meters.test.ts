@@ -185,7 +185,7 @@ test('in AP mode, a partition causes divergence and a hinted handoff backlog, wh
 });
 
 test.each(['cp', 'ap'] as const)(
-  'in %s mode, each periodic metrics sample equals the metrics at its time, and sampling does not affect the run @prove',
+  'in %s mode, each periodic metrics sample matches the metrics of a run stopped at that time @prove',
   (mode) => {
     const straight = watched(mode).simulation;
     straight.runUntil(41 * SECOND);

@@ -45,7 +45,7 @@ test('outcome counts and availability match a recount of the history', () => {
   });
 });
 
-test('latency statistics count only successful operations, and each quantile splits those latencies correctly', () => {
+test('latency quantiles are computed from successful operations only', () => {
   forAll(numbers, (ns) => {
     const records = recordsFrom(ns);
     const { read, write } = latencies(records);
@@ -131,7 +131,7 @@ test('the share of fresh reads covers the last ten seconds, while the count of s
   expect(harness.measures().staleReads).toBe(1);
 });
 
-test('total, sticky and majority availability each count only the requests that their definition covers', () => {
+test('availability metrics ignore requests that reach no replica, and majority availability also ignores the minority side', () => {
   const harness = new MeasureHarness();
   harness.pay(0);
   harness.cut(0);

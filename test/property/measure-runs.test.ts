@@ -163,8 +163,8 @@ test('after a heal, every acknowledged payment is either an ancestor of the fina
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // A payment missing from the final version's ancestry must be reported as lost. A lost payment must not count
-        // in the balance.
+        // Each payment either is an ancestor of the final version or is reported lost, and a lost payment must not
+        // count in the balance.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

@@ -345,7 +345,7 @@ describe('the display names of places, clients and partition sides', () => {
 });
 
 describe('validation error messages', () => {
-  it('a message includes the invalid field and the parameters, even for an unknown kind of error', async () => {
+  it('a message names the invalid field, even for an unknown kind of error', async () => {
     const problems = await loadProblems('en');
     const rendered = (kind: string, field: string, parameters = {}) =>
       problemText(problems, { kind, field, parameters });

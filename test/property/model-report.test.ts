@@ -19,7 +19,7 @@ const RUNS = process.env['PROVE'] ? 30_000 : 1500;
 const numbers = fc.array(fc.nat(10_000), { minLength: 40, maxLength: 160, size: 'max' });
 
 describe('the hierarchy of consistency models', () => {
-  test('the models are classified by their availability under a partition as in Bailis et al., “Highly Available Transactions”', () => {
+  test('each model’s availability under a partition matches Bailis et al., “Highly Available Transactions”', () => {
     const under = (availability: string) =>
       CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === availability);
     expect(under('unavailable')).toEqual(['linearizable', 'sequential', 'bounded-staleness']);
@@ -41,7 +41,7 @@ describe('the hierarchy of consistency models', () => {
     expect(rungs['read-your-writes'].verdict).toBe('violated');
   });
 
-  test('each model is listed after the models that are stronger, and is at least as available as they are', () => {
+  test('a weaker model is listed after a stronger one, and is at least as available under a partition', () => {
     const ranks = { unavailable: 0, sticky: 1, total: 2 };
     for (const model of CONSISTENCY_MODELS) {
       for (const weaker of WEAKER[model]) {
@@ -79,7 +79,6 @@ test('on random histories, satisfying a consistency model implies satisfying all
       }
     }
   });
-  // `apart` holds each pair of models for which some history violated the stronger but satisfied the weaker. Only a
-  // minimum count is checked, because random histories may miss rare pairs.
+  // Check that the histories tell many pairs of models apart. Random histories may miss some pairs.
   expect(apart.size).toBeGreaterThan(10);
 });

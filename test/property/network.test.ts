@@ -162,7 +162,7 @@ test('an in-flight message is rerouted at its next site when routing changes', (
   expect(fates(detour([100], [cut(301_500, 1)]))).toEqual({ m100: '301100 delivered over 0 1' });
 });
 
-test('with no route left, a message follows its fault-free route and is dropped at the first cut', () => {
+test('a message with no working route takes its usual route and is dropped at the first cut link', () => {
   expect(fates(line([1_000_000], [cut(50, 1)]))).toEqual({ m1000000: '1001500 cut on 1 at 500' });
   const both = line([1_000_000], [cut(50, 1), cut(60, 0)]);
   expect(fates(both)).toEqual({ m1000000: '1000500 cut on 0 at 500' });
@@ -267,7 +267,7 @@ test('kernel.cuts reports the cut position of each link', () => {
   ]);
 });
 
-test('kernel.flights includes messages dropped within the given time window', () => {
+test('kernel.flights(n) also lists the messages dropped in the last n µs', () => {
   const { kernel } = runKernel(1000, line([100], [cut(600, 0)]));
   expect(kernel.flights(400).map(({ fate }) => fate)).toEqual(['died']);
   expect(kernel.flights(399)).toEqual([]);

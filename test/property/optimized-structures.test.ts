@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'if write timestamps become known %s the read, the read-your-writes verdict is %s',
+  'if the writes’ timestamps are only supplied %s a stale read, the read-your-writes verdict is %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -100,7 +100,7 @@ test('`operationAt` returns an operation’s state as it was at an earlier point
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the deduplication table remembers each client’s 16 highest operation ids, and the first version written under each', () => {
+test('the deduplication table keeps the first version written by each of a client’s 16 latest operations', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
   forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
@@ -126,7 +126,7 @@ test('`timerOf` returns the right timer name for each operation id, even when id
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
-test('a replica reuses another’s cached result of applying a log entry only if both held the same value for the key', () => {
+test('replicas share the cached result of a log entry only if they held the same value before applying it', () => {
   const machine = createRegisters({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;
@@ -148,7 +148,7 @@ test('a replica reuses another’s cached result of applying a log entry only if
   expect(machine.versions(later)[0]!.stamp[0]).toBe(130);
 });
 
-test('changing the per-operation flags of a clone or its original does not affect the other, in any storage chunk', () => {
+test('a clone of the per-operation flags and its original can be changed independently', () => {
   const marks = new OperationMarks();
   for (let i = 0; i < 5000; i++) marks.began();
   marks.add(0, 1);

@@ -116,7 +116,7 @@ function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Oper
     }
     const operation = open.get(process)!;
     open.delete(process);
-    // Jepsen's CAS-register model accepts a read of null in any state, so drop such a read: it constrains nothing.
+    // Drop a read of null under Jepsen's CAS-register model, which accepts it in any state.
     const mute = model === 'cas-jepsen' && type === 'ok' && f === 'read' && value === null;
     const asserts = type === 'ok' ? !mute : model === 'cas-strict' && f === 'cas';
     if (type === 'info') done.push(operation);

@@ -28,8 +28,8 @@ function after({ type, steps }: RecordedTransaction, state: State): State | null
 }
 
 /**
- * True if some order of the transactions in `left` explains every read. With `isSnapshot`, a transaction may read from
- * an older state if the keys that it writes have not changed since.
+ * True if some order of the transactions in `left` explains every read. `isSnapshot` checks snapshot isolation, which
+ * also allows reading from an older state.
  */
 function hasOrder(
   left: readonly RecordedTransaction[],

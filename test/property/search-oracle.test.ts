@@ -25,7 +25,7 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/** Regression case: a history with two violations, the first of which shows only through transitive ordering. */
+/** Regression case: a history with two violations. The first is visible only by chaining ordering edges. */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -80,7 +80,7 @@ test('the random histories that were compared with the brute-force oracle includ
   expect(violated).toBeLessThan(histories / 2);
 });
 
-/** Builds a history of only `operations`. A mutex becomes a compare-and-set register, so writes can be added to it. */
+/** Builds a history of just `operations`. A mutex becomes a compare-and-set register, so that writes can be added. */
 function alone(
   { model, init }: RecordedHistory,
   operations: readonly RecordedOperation[],
@@ -98,7 +98,7 @@ function alone(
 }
 
 test.each(MODELS.filter((model) => !isTransactional(model)))(
-  'for the %s model, a counterexample becomes linearizable if any one operation and its possible readers are removed',
+  'a counterexample for the %s model is minimal: without any one operation and its readers, it is linearizable',
   (model) => {
     let proofs = 0;
     forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
@@ -110,7 +110,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
-        // The witness is minimal: without `member` and the operations that may have read from it, the rest is
+        // The witness is minimal: removing any one operation, and those that may have read from it, makes it
         // linearizable.
         const rest = part.without([member]);
         expect(rest.members).not.toContain(member);
@@ -122,7 +122,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
   },
 );
 
-test('a register counterexample becomes linearizable if any read, or any write and the reads of it, is removed', () => {
+test('a register counterexample is minimal: removing a read, or a write along with its reads, makes it linearizable', () => {
   forAll(10 * RUNS, numbers, shapes, (ns, shape) => {
     const history = recordedFrom('register', ns, { ...shape, lies: 30 });
     const { firstBad, witness } = judgeLinearizable(history);
@@ -144,7 +144,7 @@ test('a register counterexample becomes linearizable if any read, or any write a
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('a counterexample’s ordering edges hold in the history, and each alternative result that it suggests is linearizable', () => {
+test('a counterexample states only true orderings, and suggests only alternative results that are linearizable', () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
   forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {

@@ -213,7 +213,7 @@ describe('encoding and decoding a share link', () => {
     }
   });
 
-  test('a link to a built-in scenario has at most 240 characters with 5 user actions, and at most 2,000 with 20', () => {
+  test('for a built-in scenario, the link fits in 240 characters with 5 user actions, and in 2,000 with 20', () => {
     expect(encoded(busy(5)).length).toBeLessThanOrEqual(240);
     expect(encoded(busy(20)).length).toBeLessThanOrEqual(2000);
     const worst = fc.sample(fc.array(intervention, { minLength: 20, maxLength: 20 }), {
@@ -237,7 +237,7 @@ describe('encoding and decoding a share link', () => {
     });
   });
 
-  test('seven variants of the main run are stored as differences from it, so the link fits in 240 characters', () => {
+  test('a share link stays short with several branches and compared runs, by storing only how they differ from the main run', () => {
     const { run: first, playhead } = busy(5);
     const compare: Run[] = [
       { ...first, mode: 'cp' },

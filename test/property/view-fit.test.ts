@@ -115,7 +115,7 @@ describe.each(VIEWPORTS)(
 
     if (viewport.map === 'India') {
       test.each([1.5, 3.2])(
-        'a loop of radius %f layout units drawn around Delhi isolates the city without cutting the links inside it',
+        'a loop drawn around Delhi (radius %f) isolates the city without cutting the links inside it',
         (units) => {
           const { x, y } = layout.nodes['delhi']!;
           const loop = Array.from({ length: 33 }, (_, i) => ({

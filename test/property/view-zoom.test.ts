@@ -195,10 +195,7 @@ describe('dragging across a zoomed map to cut links', () => {
     });
   });
 
-  /**
-   * A random polyline with no repeated or collinear corners. If a line doubled back, its crossings would depend on
-   * rounding.
-   */
+  /** A random polyline that never doubles back on itself, which would make its crossings depend on rounding. */
   const crooked = fc
     .uniqueArray(fc.tuple(fc.nat(199), fc.nat(199)), {
       minLength: 2,
@@ -212,7 +209,7 @@ describe('dragging across a zoomed map to cut links', () => {
       })),
     );
 
-  test('cuts the same links at any zoom, unless an end of the drag snaps to a link @prove', () => {
+  test('the same path cuts the same links at any zoom, if it starts and ends away from all links @prove', () => {
     forAll(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -237,7 +234,7 @@ describe('dragging across a zoomed map to cut links', () => {
 
 describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
-    'the shading covers the same land and sites at any zoom, when the cut links include %s @prove',
+    'covers the same land and sites at any zoom (first cut link: %s) @prove',
     (...fibres) => {
       const cut = new Set(fibres);
       const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));

@@ -31,7 +31,7 @@ function recordedBy(events: readonly HistoryEvent[]): RecordedOperation[] | null
     .flatMap((call): RecordedOperation[] => {
       const { process, operation: id, key } = call;
       const end = events.find((one) => one.operation === id && one.type !== 'invoke');
-      // Drop failed operations, and incomplete ones whose value was never read.
+      // Drop failed operations. Keep an unfinished operation only if another one saw its value.
       const seen = events.some(
         ({ type, version, seen: saw, operation }) =>
           type === 'ok' && operation !== id && (version === id || saw === id),
@@ -205,9 +205,9 @@ test('when a violation has several ordering cycles, its explanation uses the one
   // Operation 9 is in no cycle: fall back to the cycle with the stale read.
   expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
   expect(contradictionOf([past, old], 0)).toBeNull();
-  // Operation 7 has an edge into a cycle but is not part of it. It is treated like operation 9, which has no edges.
+  // Operation 7 only points into a cycle, so it gets the same explanation as 9, which is in no cycle.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
-  // If the cycle has two stale reads (`overwrite` edges) in a row, the explanation starts with the first, `old`.
+  // With two stale reads in a row (`old`, then `older`), the explanation starts from `old`.
   const older = step(2, 0, 'overwrite');
   expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
 });

@@ -1,4 +1,7 @@
-/** Checks weak consistency models by brute force: tries every transaction order and every choice of unknown outcomes. */
+/**
+ * Checks weak consistency models by brute force. Tries every transaction order, with each uncertain transaction both
+ * committed and aborted.
+ */
 import type { WeakModel } from '../../src/engine/checker/weak/models.ts';
 import type { Held, WeakModelTransaction } from '../../src/engine/checker/weak/transactions.ts';
 
@@ -122,7 +125,7 @@ function closure(nodes: readonly number[], order: Order): Order {
   return (a, b) => reached.get(a)!.has(b);
 }
 
-/** True if some ordering of `nodes` respects `before` and passes `fits`, which gets each node and its predecessors. */
+/** True if `nodes` have an order that respects `before` and in which every node passes `fits`. */
 function someOrder(
   nodes: readonly number[],
   before: Order,

@@ -141,9 +141,9 @@ test('a client’s request intervals, fraction of reads, keys and amounts follow
   expect(new Set(records.map(({ op }) => op.key)).size).toBe(2);
 });
 
-// The reply after 450 ms is so late that the client has already begun its next operation.
+// In the 450 ms case, the client has already begun its next operation when the reply arrives.
 test.each([260_000, 450_000])(
-  'when a reply arrives after %i µs, it misses the deadline and the outcome is unknown',
+  'a reply that misses the deadline (arriving after %i µs) leaves the outcome unknown',
   (after) => {
     const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(after));
     const records = harness.runUntil(3_000_000);
@@ -259,7 +259,7 @@ test('a client configured to follow another reads each key that the other wrote 
   );
 });
 
-test('a client with an operation in flight drops a new request, and that request still uses up an operation id', () => {
+test('a busy client drops a new request and skips that request’s operation id', () => {
   const harness = new ClientHarness([CLIENT], ok(100_000));
   const pay = { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } };
   harness.act(5, 0, pay);

@@ -75,7 +75,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding a share link with 18 extra runs of a scenario needs no more validations than one with a single run @prove', () => {
+test('decoding a share link validates its scenario no more often when many runs share that scenario @prove', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));
@@ -86,13 +86,12 @@ test('decoding a share link with 18 extra runs of a scenario needs no more valid
 
 test('re-encoding a share link and listing its branches serialize each scenario object at most once', () => {
   const { run, ...link } = decoded(longLink('again', true));
-  // Mimic `postMessage` from the workers: the main run and its branches are cloned together, and each compared run
-  // separately.
+  // Clone the runs as `postMessage` would: the main run with its branches, and each compared run alone.
   const held = structuredClone({ run, branches: link.branches });
   const compare = link.compare.map((other) => structuredClone(other));
   const again = { ...link, ...held, compare };
   let times = 0;
-  // The limit allows one serialization each for the main scenario, every compared run, and the link text.
+  // Allow one serialization for the main scenario, one per compared run, and one for the share link itself.
   const texts = countSerializations(() => ({ times } = countValidations(() => encodeLink(again))));
   expect(times).toBe(0);
   expect(texts).toBeLessThanOrEqual(1 + COMPARED_MAX + 1);

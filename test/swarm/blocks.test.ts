@@ -35,7 +35,7 @@ test.each([
   },
 );
 
-test('random BFT runs are valid, have at most f Byzantine replicas, and sometimes need several rounds to decide a block @prove', () => {
+test('random BFT runs are valid and have at most f Byzantine replicas @prove', () => {
   const [kinds, sizes] = [new Set<string>(), new Set<string>()];
   for (const seed of seeds(15)) {
     const run = drawRun(seed, profileOf('bft'));
@@ -82,7 +82,7 @@ test('random BFT runs detect double voting by a faulty replica that forgets its 
   );
 });
 
-test('Byzantine replicas equivocate in the `random` pattern in most random BFT runs, and in the `split` pattern in some', () => {
+test('random BFT runs cover both ways of equivocating: mostly `random`, sometimes `split`', () => {
   const drawn = seeds(40).map(
     (seed) => drawRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
   );
@@ -112,7 +112,7 @@ test('random longest-chain runs detect a faulty miner that switches to a shorter
   expect(isFound('longest-chain', 'longer-chains-only')).toBe(true);
 });
 
-test('replaying a blockchain counts a payment that exceeds the balance as overspent, and does not apply it', () => {
+test('when a blockchain is replayed, a payment that exceeds the balance is counted as overspent and is not applied', () => {
   const requests = [1, 2].map(
     (id) =>
       ({

@@ -23,7 +23,7 @@ test(`Raft’s five safety invariants and linearizability hold under ${SEEDS} ad
       if (note.kind === 'truncated') seen.truncated++;
     }
   }
-  // Guard against vacuous schedules: require both progress and conflicts.
+  // Check that the schedules really produced both progress and conflicts, or the test would prove nothing.
   expect(seen.steps).toBeGreaterThan(SEEDS * 1000);
   expect(seen.leaders).toBeGreaterThan(SEEDS * 10);
   expect(seen.answered).toBeGreaterThan(SEEDS * 10);

@@ -156,7 +156,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
     TIMEOUT,
   );
 
-  test('Raft’s safety invariants are not checked in these runs, unlike in runs with only planned leadership transfers', () => {
+  test('Raft’s safety invariants are skipped for forced failovers, but checked for planned leadership transfers', () => {
     expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
     const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
     expect(promises.map(({ name }) => name)).toContain('leader-completeness');
@@ -201,7 +201,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
   );
 
   test(
-    'the election safety check detects an injected bug in which a transfer’s target becomes leader without an election',
+    'the election safety check detects an injected bug that makes a replica leader without an election',
     () => {
       const usurps: Tamper = (input) =>
         input.kind === 'transfer'
@@ -289,7 +289,7 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
   );
 
   test(
-    'when a clock runs at half speed, reads exceed the staleness bound and the `ageViolations` metric reports it',
+    'the `ageViolations` metric detects that a half-speed clock makes reads exceed the staleness bound',
     () => {
       const breaks = (seed: number): boolean => {
         const run = drawn(seed, { maxAge: S });

@@ -132,8 +132,8 @@ test('randomly generated runs are valid, and every correctness property applies 
 });
 
 test('reads are checked for freshness only when read and write quorums overlap across all regions', () => {
-  // `applies` says whether the property is checked for a given consistency level. It uses strict quorums, correct
-  // clocks and no retries, so that nothing else can rule the property out.
+  // Whether read freshness is checked at `level`. Strict quorums, correct clocks and no retries ensure that nothing
+  // else disables the check.
   const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
     const { scenario } = drawRun(1, {
       ...DEFAULT_PROFILE,

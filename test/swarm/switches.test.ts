@@ -37,7 +37,7 @@ test(`${SEEDS} random runs that switch consistency mode mid-run violate no corre
   expect(ALL.flatMap((i) => violatedProperty(i) ?? [])).toEqual([]);
 });
 
-test('random runs with mode switches detect a faulty rejoining replica that overwrites a newer balance with its old one @prove', () => {
+test('random runs with mode switches catch an injected bug in which a rejoining replica restores an old balance @prove', () => {
   injectedBug.on = true;
   expect(ALL.some((i) => violatedProperty(i) === 'linearizable')).toBe(true);
 });

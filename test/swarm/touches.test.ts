@@ -16,7 +16,7 @@ test(`no correctness property is violated in ${SEEDS} random runs, each with 200
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
-  // More than 30 of the 200 faults must hit a message. `inVain` lists those whose target was never sent.
+  // More than 30 of the 200 faults must hit a message. `inVain` lists the misses.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 

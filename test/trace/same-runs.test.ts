@@ -1,6 +1,6 @@
 /**
- * Pins the events, client history and measures of random runs that cover all modes, faults and mode switches.
- * `PROVE=1 vitest -u` rewrites the list. An intended change must raise ENGINE_REVISION.
+ * Snapshot-tests the events, histories and metrics of random runs across all modes, faults and mode switches. After an
+ * intended change, raise ENGINE_REVISION and run `PROVE=1 vitest -u`.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';

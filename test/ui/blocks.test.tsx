@@ -65,7 +65,7 @@ it('the blockchain view has a separate row for each isolated group of replicas, 
   expect([trunk.length, ...lanes.map(({ blocks }) => blocks[0]?.height)]).toEqual([1, 1, 1]);
 });
 
-it('the UI shows block heights, votes and undone payments, and the inspector shows a replica’s blocks and votes @prove', async () => {
+it('the blockchain view and the replica inspector show a run’s blocks and votes @prove', async () => {
   const device = { hardwareConcurrency: 2 };
   const house = await renderApp({ free: true, map: <LiveMap />, device });
   const { actions } = house;

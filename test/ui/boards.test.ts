@@ -42,7 +42,7 @@ test.each(LANGUAGE_CHOICES)(
   },
 );
 
-test('a train departure board that is cut off shows its stale value, and also the value’s age if the mode reports one', async () => {
+test('during a partition, a departure board shows its stale value, with the value’s age under bounded staleness', async () => {
   const guess = await signsAt('cut-ap', 30);
   expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
   expect(guess['borivali']).not.toHaveProperty('age');

@@ -28,7 +28,7 @@ test('dragging a client onto a city picks a replica there, preferring the client
   expect(hostAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
 });
 
-test('when a client moves back to its home site, the status message names that site, even if its replica is elsewhere', () => {
+test('the status message for a client moving home names the client’s home site, not its replica’s site', () => {
   const lata = india.clients.find(({ site }) => site === 'indore');
   if (!lata) throw new Error('the India scenario has no client in Indore');
   const context = faultTextContext(en, hands, india);
@@ -49,7 +49,7 @@ test('when a client moves back to its home site, the status message names that s
   );
 });
 
-test('a client’s home site comes from the scenario, even if the guided intro has a client of that name', () => {
+test('a client’s home site comes from its location in the scenario, not from its name', () => {
   const [asha, ravi] = mumbai.clients;
   if (!asha || !ravi) throw new Error('the Mumbai scenario must have two clients');
   expect([homeOf(en, asha), homeOf(en, ravi)]).toEqual(['Churchgate', 'Andheri']);

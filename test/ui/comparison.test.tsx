@@ -113,7 +113,7 @@ test('a partition or payment that the user triggers applies to all compared runs
 });
 
 test('each compared run shows a progress bar while it catches up with the main run @prove', async () => {
-  // Delays the worker messages of the other compared runs beyond the end of the test.
+  // Only the main run gets its worker's messages; those for the other runs are delayed past the test's end.
   const house = await compared({ besideFrames: 100_000 });
   const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
   expect(modes).toEqual(['cp', 'ap', 'tunable']);
@@ -236,7 +236,7 @@ test('“Repair all” heals a fault that exists only in a compared run @prove',
   expect(repair).toBeDisabled();
 });
 
-test('comparing a run with the same run without its partition says that only the user’s actions differ @prove', async () => {
+test('a comparison of a run with and without its partition says that only the interventions differ @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');

@@ -71,7 +71,7 @@ it('in the wallet case study, clicking the overdrawn amount opens a list of the 
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('the dashboard reports a wallet as overdrawn after its replicas merge, and clears that report in CP mode @prove', async () => {
+it('the dashboard shows a wallet as overdrawn after its replicas merge, but not once CP mode is selected @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -183,7 +183,7 @@ it('the user can change a case study’s setting and compare its options side by
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('the trains case study offers CP, AP, Tunable and bounded staleness, and shows N, R and W only in Tunable mode @prove', async () => {
+it('the trains case study shows the N, R and W controls only in Tunable mode @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
@@ -239,7 +239,7 @@ it('the network delay slider can be set to “No delay” @prove', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study offers its own payment amounts, and its total cost uses the cost per refusal that the user enters @prove', async () => {
+it('a case study’s total cost is computed from the cost per refusal that the user enters @prove', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

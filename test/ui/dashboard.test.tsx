@@ -1,4 +1,4 @@
-/** Checks that the dashboard matches `simulate --json`, and that its dashed lines show the same run in the other mode. */
+/** Checks the dashboard against `simulate --json`, including the dashed lines for the other mode. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
@@ -88,7 +88,7 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'in mode %s, the figures match the CLI’s `simulate --json`, and the dashed chart lines show the same run in mode %s @prove',
+    'in mode %s, the figures match the CLI’s, and the dashed comparison lines show mode %s @prove',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -121,7 +121,7 @@ describe.each([
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
-      // Dashed lines show the same run in the other mode. In tunable mode, only the Availability chart is checked.
+      // Dashed lines show the same run in the other mode.
       const charts =
         mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));
@@ -159,7 +159,7 @@ test('the dashboard calls a site unavailable if it answered only some of its req
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
 });
 
-test('after a crash, the status text shows the outage at once, but the availability percentage covers the whole run @prove', async () => {
+test('after a crash, the dashboard shows the outage at once, while its availability figure still covers the whole run @prove', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',
     at: ms(20_000),
@@ -174,7 +174,7 @@ test('after a crash, the status text shows the outage at once, but the availabil
   expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
 });
 
-test('when Raft serves reads locally, the dashboard shows “Local reads may be stale” instead of another mode’s result @prove', async () => {
+test('when Raft serves reads locally, the dashboard’s mode comparison says “Local reads may be stale” @prove', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();

@@ -152,7 +152,7 @@ it('the table that compares modes across network conditions is measured cell by 
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('in the table that compares modes across network conditions, a cell’s target can depend on a hidden metric @prove', async () => {
+it('in the “Compare all” table, a cell’s target can be defined by a metric that the table does not show @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -34,7 +34,7 @@ it('the editor’s default timeline event of each kind is valid in every scenari
   }
 });
 
-it('the timeline events that the scenario editor suggests alternate between a partition and its repair', () => {
+it('the scenario editor alternately suggests a partition and its repair as the next timeline event', () => {
   for (const scenario of BUILT_IN) {
     const [cut] = scenario.cuts;
     const first = suggestIntervention({ ...scenario, timeline: [] }, 1_000_000)!;
@@ -70,7 +70,7 @@ it('every kind of event can be selected in the scenario editor’s timeline, and
   expect(draft().timeline).toHaveLength(1);
 });
 
-it('changing the kind of a timeline event keeps its id, and the strategies that refer to it @prove', async () => {
+it('changing the kind of a timeline event keeps its id and the settings presets that refer to that id @prove', async () => {
   const { panel, editor, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);
@@ -81,7 +81,7 @@ it('changing the kind of a timeline event keeps its id, and the strategies that 
   expect(draft()).toMatchObject({ timeline: [{ kind: 'crash', id: 'outage' }], strategies });
 });
 
-it('in the scenario editor, a forced failover’s delay can be set and cleared, and a leadership transfer has no delay field @prove', async () => {
+it('the scenario editor offers an optional delay for a forced failover, but not for a leadership transfer @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
@@ -204,7 +204,7 @@ it('the editor can add a predefined partition (a named cut), rename it, change i
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('in the scenario editor, renaming a network link to a taken name stays pending until that name is free @prove', async () => {
+it('in the scenario editor, renaming a link to a name already in use takes effect only once that name is free @prove', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -213,7 +213,7 @@ it('in the scenario editor, renaming a network link to a taken name stays pendin
   change(named(), 'airoli');
   fireEvent.blur(named());
   expect(named()).toHaveAttribute('aria-invalid', 'true');
-  // An unrelated edit keeps the pending name.
+  // The new name stays pending after an unrelated edit.
   change(field(en.fields.loss), '2');
   expect(named()).toHaveValue('airoli');
   expect(run).toBeDisabled();

@@ -112,7 +112,7 @@ it('in a side-by-side comparison, the CSV export includes every compared run @pr
   expect(names!.slice(0, 2)).toEqual(['System', 'When (s)']);
 });
 
-it('when tables are merged, common columns appear once, and a row is empty in the columns that its own table lacks', () => {
+it('merged tables share their common columns, and each row leaves the other tables’ columns empty', () => {
   const tables = [
     {
       of: 'one',

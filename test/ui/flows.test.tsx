@@ -74,7 +74,7 @@ it('a payment made during a partition shows as Pending and ends as paid @prove',
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('the payment view shows that money was created if a lost reply causes a refund although the payee was credited @prove', async () => {
+it('the payment view shows that money was created if the payer is refunded although the payee was credited @prove', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -196,7 +196,7 @@ it('the payment view shows a user-defined multi-step transaction with its own st
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // Two partition sides may share a landmass and fill pattern; this must not cause duplicate React keys.
+  // Check that React logged no duplicate-key error when two partition sides share a landmass and pattern.
   expect(errors).not.toHaveBeenCalled();
 });
 
@@ -219,7 +219,7 @@ it('the UI shows each city’s net change to a wallet that merges concurrent pay
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view draws all planned steps, with a lost compensation below the step that it should undo @prove', async () => {
+it('the saga view shows every planned step, and shows a lost compensation below the step it was meant to undo @prove', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

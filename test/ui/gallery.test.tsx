@@ -86,7 +86,7 @@ it('a case study offers one demo at a time, and each demo ends with a button for
   expect(house.state().panel).toBe('systems');
 });
 
-it('the trains case study’s `wait` demo reports how many reads went unanswered on the minority side @prove', async () => {
+it('a demo in the trains case study reports how many reads went unanswered on the minority side @prove', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
@@ -131,7 +131,7 @@ it('when the user heals the network after a demo, the first undo reverts the hea
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
-it('the trains case study’s `guess` demo runs in AP mode, answers the request and counts stale reads @prove', async () => {
+it('in the trains case study’s AP demo, the minority side answers reads and the caption counts the stale ones @prove', async () => {
   const house = await opened('trains');
   const { slice, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
@@ -157,7 +157,7 @@ it('the bounded-staleness demo reports a read’s age, then refuses reads that a
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('when a demo of the trains case study cuts off the control room, reads succeed but its writes fail @prove', async () => {
+it('in the trains case study, reads succeed while the control room is cut off, but the control room’s writes fail @prove', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -196,7 +196,7 @@ it('a demo’s caption reports a request’s outcome only after the reply has ar
   });
 });
 
-it('in the seats demo, three buyers each succeed in buying the same 90 seats, and the caption reports the overselling @prove', async () => {
+it('in the seats demo, three clients buy the same seats, and the caption reports the overselling @prove', async () => {
   const house = await opened('merging');
   await show(house, 'seats');
   const { phones } = house.state().slice;
@@ -211,7 +211,7 @@ it('after a demo, a client’s Pay button defaults to the payee used in that dem
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('the delivery case study shows how far a courier’s position lags or jumps back, and no position after a refused read @prove', async () => {
+it('the delivery case study shows how far a courier’s displayed position lags behind or jumps back @prove', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;

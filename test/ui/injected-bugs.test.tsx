@@ -83,7 +83,7 @@ it('injecting a bug that belongs to another protocol switches the run to that pr
   expect(findBanner()).toBeNull();
 });
 
-it('injecting a Paxos bug enables SERIAL, and the UI no longer claims linearizability @prove', async () => {
+it('injecting a Paxos bug switches to the SERIAL level, and the UI stops claiming linearizability @prove', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -144,7 +144,7 @@ it('starting the guided intro clears injected bugs', async () => {
   }
 });
 
-it('the search for a random run that exposes the injected bug opens that run and pauses at its violation @prove', async () => {
+it('searching random runs for an injected bug opens the failing run, paused at its violation @prove', async () => {
   const house = await renderApp({ free: true });
   const { app } = house.theatre;
   const heard: FromTrial[] = [];

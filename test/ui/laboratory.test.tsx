@@ -129,7 +129,7 @@ it('in a custom quorum experiment, reads are always fresh when R + W > N and oft
         },
       );
     } catch {
-      // This error is expected: the fake clock throws in order to stop the experiment after its first run.
+      // Expected: the fake clock throws to stop the experiment after its first run.
     }
     const [first] = output;
     const at = customExperiment(experiment).published.findIndex(({ row }) => row === 'fresh-0');

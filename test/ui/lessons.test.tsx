@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('blocks the user from cutting links, with a notice, while the lesson is open @prove', async () => {
+  it('the user cannot cut links until they leave the lesson @prove', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
@@ -123,7 +123,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('re-checks a solution opened from a share link and rejects one that changes the seed @prove', async () => {
+  it('does not count as solved if the solution in a share link changes the seed @prove', async () => {
     const { app, now, settle, says } = await renderLessonApp({
       fragment: solutions['pending twice'],
     });
@@ -137,7 +137,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('is not solved if its goal is met only temporarily, while a reply is in flight', async () => {
+  it('does not count as solved if its goal is met only until a pending reply arrives', async () => {
     const run = runOf({
       mode: 'cp',
       interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('that has no solution counts as complete once all 25 combinations of R and W are tried @prove', async () => {
+  it('counts as complete, if it has no solution, once every combination of R and W has been tried @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -188,7 +188,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('in “beat the theorem” shows that any replies chosen for two partitioned replicas lose consistency or availability @prove', async () => {
+  it('in the “beat the theorem” lesson, every choice of replies during a partition loses consistency or availability @prove', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) => click(name, get.group(who));
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('in “beat the theorem” replays the learner’s chosen replies to a read, with and without a payment before it @prove', async () => {
+  it('“beat the theorem” checks the learner’s chosen replies in two runs, one with a payment and one without @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');

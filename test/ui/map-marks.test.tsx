@@ -242,7 +242,7 @@ test.each([
   ],
   [{}, undefined],
 ])(
-  'with run options %j, the note that the map shows just one wallet appears only if the run has several',
+  'a note says that the map shows only one wallet if the run has several (run options: %j)',
   async (run, note) => {
     await show(appAt('cp', run, 0));
     expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);

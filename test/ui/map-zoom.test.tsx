@@ -55,8 +55,8 @@ const frame = (): Promise<void> =>
   });
 
 /**
- * Dispatches a wheel event and returns true if the map left it to scroll the page. It is built as a `MouseEvent`,
- * because the test DOM's `WheelEvent` lacks some fields.
+ * Dispatches a wheel event and returns true if its default was not prevented. Uses a `MouseEvent`, because the test
+ * DOM's `WheelEvent` lacks some fields.
  */
 const wheel = async (
   { x, y }: Point,

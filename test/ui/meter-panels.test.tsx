@@ -57,7 +57,7 @@ describe('total, sticky and majority availability in the Metrics panel', () => {
 });
 
 describe('freshness in the Metrics panel', () => {
-  it('shows how many recent reads were fresh, and the violations since the replicas converged @prove', async () => {
+  it('shows how many recent reads were fresh, and how many violations occurred after the replicas converged @prove', async () => {
     const interventions = [
       CUT,
       pay(ms(2600), 'asha', 400),
@@ -101,7 +101,7 @@ const rowsOf = (dialog: HTMLElement): string[] =>
     .map((row) => row.textContent ?? '');
 
 describe('the list of operations behind a count in the Metrics panel', () => {
-  it('opens on a click on an availability count, and Back returns to the Metrics panel @prove', async () => {
+  it('clicking an availability count opens the list, and Back returns to the Metrics panel @prove', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     const drawer = await openNumbers(house);
     click('1 of 1 answered: yes, so far', drawer);

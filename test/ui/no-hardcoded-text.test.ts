@@ -41,7 +41,7 @@ const files = readdirSync(UI, { recursive: true, encoding: 'utf8' }).filter((fil
 );
 
 describe('the check for hard-coded UI text', () => {
-  it('finds the component files and detects literal text in a sample', () => {
+  it('detects hard-coded text in a sample component', () => {
     expect(files.length).toBeGreaterThan(20);
     expect(hardcodedText('const a = <p title="Hello">Pay {n} now</p>;')).toEqual([
       'Hello',

@@ -99,7 +99,7 @@ describe('the guided intro', () => {
     },
   );
 
-  it('shows that client Asha’s payment was refused, and lists the successful operations in a valid order @prove', async () => {
+  it('shows the refused payment as failed, and lists the successful operations in a valid order @prove', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();

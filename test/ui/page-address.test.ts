@@ -22,7 +22,7 @@ test.each([
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
 ])(
-  'the page URL %s is shared unchanged (reason why other devices cannot open it: %s)',
+  'the page URL %s is shared unchanged, and its reachability is classified as %s',
   async (url, reach) => {
     expect(await findPageAddress(url)).toEqual({ url, reach });
     expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);

@@ -235,7 +235,7 @@ describe('the app outside the guided intro', () => {
     expect(await named(/^\d+\.\d\ss: the block on messages from BKC to Vashi$/)).toBeVisible();
   });
 
-  it('“About this run” lists the scenario’s scripted events in time order, apart from the user’s actions @prove', async () => {
+  it('“About this run” lists scripted events in time order, separately from the user’s actions @prove', async () => {
     const house = await renderFreePlay();
     const { scenario } = house.state();
     const cut = { kind: 'cut', fibres: ['harbour'] } as const;
@@ -336,7 +336,7 @@ describe('the guided intro’s closing screen', () => {
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(house.state().asked).not.toBe('doors');
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
-    // Stepping by key press sets `reducedMotion` only for the guided intro. After Skip, the app is animated again.
+    // Stepping through the guided intro turns animation off. Skipping the intro must turn it back on.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
     expect(house.state().reducedMotion).toBe(false);

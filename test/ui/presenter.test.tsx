@@ -164,7 +164,7 @@ it('presenter view steps from the guided intro to a case study’s demos, and th
   house.until(({ scenario }) => scenario.name === 'merging');
 });
 
-it('presenter view does not offer a demo again after it was started from the case study’s panel @prove', async () => {
+it('presenter view skips a demo that the user has already started from the case study’s panel @prove', async () => {
   const house = await renderStage('trains');
   await enter(house);
   const text = await loadText('trains', 'en');
@@ -172,7 +172,7 @@ it('presenter view does not offer a demo again after it was started from the cas
   const panel = await house.openPanel('system');
   fireEvent.click(await within(panel).findByRole('button', { name: new RegExp(first!) }));
   await screen.findByText((shown) => shown.startsWith(`${first}. `));
-  // Each press skips one step of the demo, until the next demo is announced.
+  // Each press advances the demo one step. Keep pressing until the caption announces the next demo.
   for (let presses = 0; !caption().startsWith('Next: '); presses++) {
     expect(presses, caption()).toBeLessThan(20);
     house.settle();
@@ -222,7 +222,7 @@ it('presenter view advances with the Next button and exits on browser Back @prov
   expect(house.state().led).toBe(false);
 });
 
-it('when a shared run is view-only, the first demo step in presenter view is the guided intro @prove', async () => {
+it('for a view-only shared run, presenter view starts by offering the guided intro @prove', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);

@@ -120,7 +120,7 @@ describe('the diagram that proves a linearizability violation in a simulated run
   });
 });
 
-/** The violated key's history up to the violation. `told` replaces the operation with the same id. */
+/** The key's history up to the violation, with one operation replaced by its edited copy, `told`. */
 function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: OperationRecord) {
   const history = simulation.history
     .filter(({ op, invokedIndex }) => op.key === key && invokedIndex <= at)

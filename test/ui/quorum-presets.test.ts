@@ -69,7 +69,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     expect(lostWrites).toHaveLength(1);
   });
 
-  test('with the `payments` preset, only one of two conflicting payments succeeds, and a minority side refuses', () => {
+  test('with the `payments` preset, only one of two conflicting payments succeeds, with or without a partition', () => {
     const { outcomes, violations } = play('payments', ...AT_ONCE);
     expect([new Set(outcomes), violations]).toEqual([new Set(['declined', 'ok']), []]);
     expect(play('payments', CUT, ...AT_ONCE).outcomes).toEqual(['failed', 'ok']);

@@ -97,7 +97,7 @@ test('a follower that is behind never shows a lag of 0.0 s @prove', () => {
   expect(lines).toEqual(['follower, lag <0.1 s', '3 entries behind']);
 });
 
-test('when Raft has a single voting member, the label on each side of a partition says whether that side has the primary', () => {
+test('with a single Raft voter, each side of a partition is labelled as having or lacking the primary', () => {
   const run = runOf({ scenario: secondSite, interventions: [cut(...MUMBAI_CABLES)] });
   const simulation = createSimulation(run);
   simulation.runUntil(3_000_000);

@@ -11,7 +11,7 @@ const list = (...items: string[]): DisplayValue => ({ as: 'list', items });
 const page = (...items: string[]): DisplayValue => ({ as: 'lines', items });
 
 test.each(LANGUAGE_CHOICES)(
-  'in $name, an empty list or text value reads “empty”',
+  'in the language $name, an empty list or text is displayed as “empty”',
   async ({ id }) => {
     const empty = { en: 'empty', 'hi-Latn': 'khaali', hi: 'ख़ाली' }[id];
     for (const [kind, shown] of [
@@ -25,7 +25,7 @@ test.each(LANGUAGE_CHOICES)(
   },
 );
 
-test('a value too long for a replica’s map label is truncated at a word boundary, with a sign of the omission', async () => {
+test('a value too long for a replica’s map label is cut at a word boundary and marked as shortened', async () => {
   const words = await wordsAbout(await loadWords('en'), 'en', 'list');
   const labelOf = (shown: DisplayValue) => signText(words, shown, 1);
   expect(labelOf(list('diyas', 'lamps'))).toBe('diyas, lamps');

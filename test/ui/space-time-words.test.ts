@@ -133,7 +133,7 @@ describe('message descriptions in the space-time diagram', async () => {
     }),
   );
 
-  test('are tested on sample runs that send every kind of message', () => {
+  test('the sample runs for these tests send every kind of message', () => {
     const sent = new Set(samples.map(({ message }) => message.kind));
     expect([...sent].toSorted()).toEqual(Object.keys(KINDS).toSorted());
   });

@@ -4,7 +4,7 @@ import { zoomDiagramWindow } from '../../src/ui/panels/space-time/zoom.ts';
 
 const LAST = 9_000_000;
 
-/** Builds a diagram state that shows the second before `until`. `chosen` is the selected operation's start, or null. */
+/** A diagram that shows 1 s up to `until`. `chosen` is the selected operation's start time, or null. */
 function diagramState(until: number, end: number | null, chosen: number | null): DiagramStoreState {
   const selection = chosen && { kind: 'operation', operation: { invokedAt: chosen } };
   const stretches = [{ from: until - 1_000_000, to: until, width: 1_000_000 }];
@@ -32,7 +32,7 @@ describe('zooming into the space-time diagram', () => {
   });
 });
 
-test('the space-time diagram starts to follow playback once zooming out brings the latest played time into view', () => {
+test('the space-time diagram follows playback again once zooming out shows the latest time played', () => {
   expect(zoomDiagramWindow(diagramState(5_000_000, 5_000_000, null), 0.5, LAST).end).toBe(
     5_500_000,
   );

@@ -11,7 +11,7 @@ const named = [
   ),
 ];
 
-it('the CAP summary sheet and the answers to practice interview questions link only to case studies that exist', () => {
+it('the CAP summary sheet and the interview answers link only to case studies that exist', () => {
   expect(named.filter((id) => !builtIn.includes(id))).toEqual([]);
 });
 

@@ -23,7 +23,7 @@ it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
   ['en', { variantOf: { version: 1 } }, /without its system.*variantOf\.name is missing/],
   ['en', { readings }, /left out: readings\.constructor\. .*a name other than constructor/],
 ])(
-  'in the language %s, when a share link has the invalid case study data %j, a notice says which parts were dropped',
+  'in %s, a share link with the invalid case study data %j shows a notice of what was dropped',
   async (language, system, text) => {
     const page = await renderApp({ free: true, language });
     const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });

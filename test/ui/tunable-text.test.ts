@@ -84,7 +84,7 @@ describe('the quorum panel’s description of a partition', () => {
     expect((await panelText(threeOfFive, {})).cuts.join(' ')).not.toContain('fallback');
   });
 
-  it('describes hosts on the same side separately if region-local quorums give them different availability', async () => {
+  it('distinguishes hosts on the same side if only some of them can reach a region-local quorum', async () => {
     const { cuts } = await panelText(regions, { read: 'LOCAL_ONE', write: 'LOCAL_QUORUM' });
     // The cut leaves one northern host without a LOCAL_QUORUM; the rest of its region still has one.
     expect(cuts[1]).toBe(

@@ -59,7 +59,7 @@ describe('the quorum settings panel', () => {
     expect(numberOf('Write quorum (W)')).toHaveValue(4);
   });
 
-  it('updates settings, controls and text when a quorum is set by number or by consistency level, such as ONE @prove', async () => {
+  it('a quorum can be set either as a number of replicas or as a consistency level, such as ONE @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
@@ -84,7 +84,7 @@ describe('the quorum settings panel', () => {
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
-  it('switches reads and writes to and from SERIAL together, and forces a strict quorum under SERIAL @prove', async () => {
+  it('choosing SERIAL for writes also sets SERIAL for reads and a strict quorum @prove', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
@@ -132,7 +132,7 @@ describe('the quorum settings panel', () => {
     expect(copies()).toHaveLength(5);
   });
 
-  it('marks the settings taken from the real database’s defaults while those are on (“As shipped”) @prove', async () => {
+  it('with the “As shipped” option on, marks the settings that use the real database’s defaults @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
@@ -205,7 +205,7 @@ describe('the quorum settings panel', () => {
 });
 
 describe('custom read and write quorums', () => {
-  it('changing them replays the user’s partition and payment, and stores them in the share link @prove', async () => {
+  it('changing a quorum replays the user’s actions with the new value, and updates the share link @prove', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     house.actions.cut(mumbai.cuts[0]!.fibres);
@@ -235,7 +235,7 @@ describe('custom read and write quorums', () => {
     expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
   });
 
-  it('trigger a warning if they come from a scenario file and override AP mode @prove', async () => {
+  it('cause a warning when a scenario file uses them to override AP mode’s quorums @prove', async () => {
     const house = await renderFreePlay();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {

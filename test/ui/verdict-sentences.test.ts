@@ -130,8 +130,7 @@ describe('the explanation of a stale read', () => {
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
       'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
-    // For contrast, the default scenario has a named partition that is enough to explain the stale read, so the
-    // explanation lists only that partition's two links.
+    // For contrast: if a predefined partition explains the read, only that partition's links are listed.
     expect(only({ interventions }, 3000)[1]).toBe(
       'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
@@ -239,7 +238,7 @@ test('the explanation of a violation in background traffic names the links, repl
   expect(said.at(-1)!.cause).toBe(
     'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Customer 8’s ₹35 to Worli, so the replica in Worli answered Customer 4 without it.',
   );
-  // The checker restarts after a violation; later violations must have full explanations too.
+  // The checker resets after a violation, but later violations must still be fully explained.
   for (const { headline, must } of said) {
     expect(headline).not.toContain('No order');
     expect(must).not.toBeNull();
@@ -299,7 +298,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     ]);
   });
 
-  test('blames a race for a stale read when there is no partition and no replication message has been sent yet', () => {
+  test('blames a race, not a partition, if a stale read came before the write was sent to other replicas', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.check(1);

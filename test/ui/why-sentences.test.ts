@@ -86,7 +86,7 @@ test('the explanation says that nothing was written if a payment timed out befor
   );
 });
 
-test('the explanation says that a timed-out payment may have happened, but only “No answer” for a timed-out read', () => {
+test('the explanation of a timeout says “may or may not have happened” for a payment, but not for a read', () => {
   const paid = timedOut(pay, ms(5000));
   expect(paid).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
   expect(explanationOf(EN, paid, 'nariman-point')).toBe(
@@ -213,7 +213,7 @@ test.each([
     /^(A race|Replication lag), not a partition/,
   ],
 ] as const)(
-  'the explanation names the cause of a double spend across two cities (level %s, earlier interventions %j)',
+  'explains the cause of a double spend without a partition, at consistency level %s (earlier actions: %j)',
   (level, first, cause) => {
     const run = runOf({
       scenario: 'cassandra-india',

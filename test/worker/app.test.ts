@@ -22,7 +22,7 @@ function afterCrisis(): AppHarness {
 
 describe('user actions outside the guided intro', () => {
   test.each([1, 2, 3])(
-    'three link cuts are applied in order when the third comes %i frames after the first two',
+    'three cuts in quick succession are applied in order (%i frames before the third)',
     (frames) => {
       const harness = freePlay();
       const { actions } = harness.app;
@@ -118,7 +118,7 @@ describe('user actions outside the guided intro', () => {
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('when a cut only reroutes traffic, the notice names the detour and the one further cut that would cause a partition', () => {
+  test('when a cut only reroutes traffic, the notice names the detour and which link to cut for a partition', () => {
     const harness = freePlay();
     harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
     harness.until((state) => state.notice !== null);
@@ -246,7 +246,7 @@ describe('opening a run from a share link, a file or the autosave', () => {
     expect(receiver.state().replaying).toBeNull();
   });
 
-  test('the app warns if the trace hash or engine revision in a share link does not match the receiver’s', () => {
+  test('the app warns if a share link replays with a different trace hash or was made by another engine revision', () => {
     const sender = afterCrisis();
     const link = linkOf(sender);
     const noticeFor = (changed: typeof link): unknown => {

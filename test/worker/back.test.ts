@@ -156,7 +156,7 @@ test('the browser’s Back closes nested panels one at a time, and Forward reope
   expect([at, page.panel]).toEqual([0, null]);
 });
 
-test('after a case study is opened from the gallery, the browser’s Back reopens the gallery and restores the previous run', async () => {
+test('the browser’s Back button leaves a case study for the gallery and restores the previous run', async () => {
   const { play, open, turn } = await load();
   play('first');
   const close = open('systems');

@@ -73,14 +73,14 @@ it.each([
   ['trains', { strategy: 'guess' }, 'ap'],
   ['trains', { strategy: 'say-how-old' }, 'say-how-old'],
 ] as const)(
-  'in the case study %s, a run with the settings %j shows these options as selected in its UI controls: %s',
+  'in the case study %s, the settings %j select these options in the UI: %s',
   (name, settings, expected) => {
     const record = recordOf(name);
     expect(chosen(record, runOf(record, settings)).join(' ')).toBe(expected);
   },
 );
 
-it('a case study’s slider shows no selected position if the run’s settings match none of its positions', () => {
+it('a case study’s slider shows no selection if none of its positions matches the run’s settings', () => {
   const record = recordOf('upi');
   const run = runOf(record, {
     'services.switch.checks.first': 7000,
@@ -122,7 +122,7 @@ it('when a preset strategy is selected, changing one control leaves the other co
     ]);
 });
 
-it('the mode selector works together with a slider that chooses between strategies', () => {
+it('choosing a settings preset with a slider keeps the selected mode', () => {
   const whatif = recordOf('whatif');
   const steps = Object.keys(whatif.scenario.strategies!).map((id) => ({
     id,
@@ -154,7 +154,7 @@ it.each([
   ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
 ])(
-  'a renamed copy of the case study %s, with the strategy %s applied, has the same UI controls as the original @prove',
+  'a renamed copy of the case study %s, with the preset %s applied, keeps the original’s UI controls @prove',
   (name, strategy, expected) => {
     const original = recordOf(name).scenario;
     const written = writtenScenario(runOf(recordOf(name), { strategy }));

@@ -32,7 +32,7 @@ function playUntil(harness: AppHarness, moment: number): void {
 
 const of = (run: Run, mode: Mode): Run => ({ ...run, mode });
 
-/** Wraps runs in the form that `compare` takes, with no saved Tunable settings (`parked`). */
+/** Wraps each run in the form that `compare` takes. */
 const beside = (...runs: readonly Run[]) => runs.map((run) => ({ run, parked: [] }));
 
 function compared(modes: readonly Mode[] = ['ap', 'tunable'], options: AppHarnessOptions = {}) {
@@ -213,7 +213,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('if made after seeking back, it still creates a timeline branch, and the original run is kept as the old branch @prove', () => {
+  test('if made in the past, it still starts a new timeline branch and keeps the original run @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -223,7 +223,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
-    // Add a compared AP run that lacks the first cut. Repeating that cut then changes the AP run, but not the main run.
+    // Compare with an AP run that lacks the first cut, so that repeating the cut changes only that run.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
     actions.look(3 * SECOND);
     rest(harness);

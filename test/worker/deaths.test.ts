@@ -28,7 +28,7 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 const death = fc.record({
-  /** Each round plays `next` frames, may intervene, plays `after` more frames, and then kills or hangs the worker. */
+  /** Each round plays `next` frames, may intervene, plays `after` more frames, then kills or hangs the worker. */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),
@@ -75,7 +75,7 @@ test('the run’s state survives workers dying or hanging at random times @prove
 });
 
 test('when a long run is replayed after its worker dies, the app reports progress and keeps the current time on screen', () => {
-  // With `lookMs: 1`, each clock read costs the worker 1 ms of its time budget, so the replay takes many frames.
+  // Slow the worker (each clock read takes 1 ms), so that the replay takes many frames.
   const harness = freePlay({ lookMs: 1, mailsPerFrame: 4 });
   harness.app.actions.look(ms(30_000));
   harness.until((state) => state.slice.time === ms(30_000));
@@ -112,7 +112,7 @@ function deadly(simulation: Simulation, end: number, kill: () => void): Simulati
 }
 
 describe('a simulation worker that dies', () => {
-  /** Runs `begin`, makes every worker die at 12 s of simulated time, and asserts that the app gives up. */
+  /** Runs `begin`, kills each worker at 12 s of simulated time, and asserts that the app stops retrying. */
   const expectGivenUp = (
     options: AppHarnessOptions,
     begin: (harness: AppHarness) => void,
@@ -143,7 +143,7 @@ describe('a simulation worker that dies', () => {
     expectGivenUp({}, () => undefined);
   });
 
-  test('is no longer restarted if it keeps dying, even if it survives a long replay before each crash @prove', () => {
+  test('is no longer restarted if it keeps dying, even if each attempt first survives a long replay @prove', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
     expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
   });

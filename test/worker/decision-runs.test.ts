@@ -58,7 +58,7 @@ function harness() {
   return { grid, workers, busy, measure, finish, state: grid.store.getState };
 }
 
-test('editing the inputs of the grid that compares consistency levels re-simulates only the affected cells', async () => {
+test('the table comparing consistency levels re-simulates only the cells affected by a changed input', async () => {
   const { measure, finish, state } = harness();
   measure();
   expect(await finish()).toBe(4 * 9 * 20);
@@ -71,7 +71,7 @@ test('editing the inputs of the grid that compares consistency levels re-simulat
   expect(state()).toMatchObject({ status: 'running', runs: 0, done: 0 });
 });
 
-test('when stopped, the grid that compares consistency levels closes its workers, ignores late replies and can be resumed', async () => {
+test('the comparison of consistency levels can be stopped, and later resumes where it left off', async () => {
   const { grid, workers, busy, measure, finish, state } = harness();
   measure();
   for (let i = 0; i < 4; i++) for (const worker of busy()) worker.answer();

@@ -30,7 +30,7 @@ function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): 
   return builder.look(asked);
 }
 
-/** Normalizes a diagram for comparison: drops `dueAt` of in-flight messages, as a reroute may change it. */
+/** Makes diagrams comparable by dropping in-flight messages' arrival times, which a reroute may change. */
 const told = (diagram: Diagram): unknown => ({
   ...diagram,
   messages: diagram.messages.map(({ dueAt, ...rest }) => [rest, rest.fate === 'flying' || dueAt]),
@@ -77,7 +77,7 @@ describe('the space-time diagram builder', () => {
     expect(buildDiagram(builder, { until: 2_700_000 })).toEqual(fresh(other, { until: 2_700_000 }));
   });
 
-  test('with 200 clients, the number of messages drawn is capped, and every message is counted as either drawn or omitted @prove', () => {
+  test('the number of messages drawn is capped, and the rest are counted as omitted @prove', () => {
     const run = runOf({ settings: [{ path: 'crowd.size', value: 200 }] });
     const builder = new DiagramBuilder(run, PORTS);
     const all = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'] as const;

@@ -91,7 +91,7 @@ test('comparing two histories lists exactly the operations whose outcomes differ
   );
 });
 
-test('for two runs whose partitions heal 200 ms apart, the diff of operation outcomes matches a brute-force comparison', () => {
+test('the operations whose outcomes differ between two runs match those found by brute force', () => {
   const crowd: Run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap' });
   const healed = (at: number): Run => ({
     ...crowd,

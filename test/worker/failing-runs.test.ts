@@ -5,7 +5,7 @@ import { ISLAND, ms, runOf } from '../ui/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/** Makes a simulation throw at time `end`. It also throws 500 ms after a test pays ₹13. */
+/** Wraps a simulation so that it throws at time `end`, or 500 ms after any payment of ₹13. */
 function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Simulation {
   let poison = poisonedAt;
   const own: Partial<Simulation> = {

@@ -75,7 +75,7 @@ test('log events are ordered by start time and numbered consecutively', () => {
   });
 });
 
-test('a full event log keeps only the newest events and is still exact after seeking back @prove', () => {
+test('a full event log keeps only the newest events, and seeking back restores the older ones @prove', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = watched(run);
   const late = feedAt(host, 30_000_000);
@@ -156,7 +156,7 @@ test('the worker does not resend unchanged log events to the main thread', () =>
 });
 
 describe('the data that the worker sends to the replica inspector', () => {
-  test('matches each Raft replica’s state, and has only disk data for a crashed replica', () => {
+  test('matches each running Raft replica’s state, and has no in-memory state for a crashed replica', () => {
     const interventions: Intervention[] = [
       ...OPENING_INTERVENTIONS.slice(0, 4),
       { kind: 'crash', at: 2_700_000, host: 'worli' },

@@ -64,7 +64,7 @@ test('coordinator-only hosts do not count as replicas', () => {
   expect([kept.count, kept.most, copies.length]).toEqual([of, of, of]);
 });
 
-test('each side of a partition keeps its fill pattern on the map in every mode, while what it can serve depends on the mode', () => {
+test('the mode changes what each side of a partition can serve, but not its fill pattern on the map', () => {
   const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
     sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.pattern, g.statement]);
   expect(statements('cp')).toEqual([
@@ -210,8 +210,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // Cut off two of Mumbai's three racks. The large side then has a local quorum in every city but Mumbai, so it gets no
-  // overall status (`statement`).
+  // Cut off two of Mumbai's three racks. The larger side has a local quorum in every city but Mumbai, so no single
+  // status describes it.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
@@ -291,8 +291,7 @@ test('for every consistency level, the predicted availability of a partition sid
             expect(here).not.toContain(false);
           } else if (statement !== 'none') expect(here).not.toContain(true);
         }
-        // 'can-decide' means that only this side accepts writes, so no other side may be 'can-decide' or
-        // 'answers-alone'.
+        // A 'can-decide' side must be the only side that accepts writes.
         const deciding = groups.filter(({ statement }) => statement === 'can-decide');
         const alone = groups.filter(({ statement }) => statement === 'answers-alone');
         expect(deciding.length).toBeLessThan(2);

@@ -53,8 +53,7 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // The history reads nil after a write. Jepsen's model, used in the first check, allows that; the `register` model
-    // does not.
+    // Jepsen's model allows reading nil after a write, but the `register` model does not.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });
@@ -62,7 +61,7 @@ describe('checking a history file', () => {
     expect((await until(judge, atRest)).histories[0]?.fits).toEqual([]);
   });
 
-  test('counts the verdicts of all 10,000 histories, but keeps details only for the earliest histories with each verdict @prove', async () => {
+  test('counts the verdicts of all 10,000 histories, but keeps details only for the first histories of each verdict @prove', async () => {
     const harness = openCheckHarness(1);
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(`${line('good', 1).repeat(9_999)}${line('the last', 0)}`));

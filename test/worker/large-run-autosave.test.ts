@@ -44,7 +44,7 @@ function openTab(storage: Storage, tab: Storage) {
 /** A storage capacity too small to hold the saved run. */
 const FULL = 1_000;
 
-test('if the storage shared by all tabs is full, a tab saves its run in per-tab storage and clears the older shared run', () => {
+test('when shared storage is full, a tab saves its run in per-tab storage and deletes the outdated shared copy', () => {
   const [shared, tab] = [storageOf(FULL), storageOf()];
   shared.setItem('cap-local-run', 'an older run');
   openTab(shared, tab).save(7, 5_000_000);

@@ -68,7 +68,7 @@ test('the consistency report is recomputed only after new operations', async () 
 });
 
 test.each([1, 2])(
-  'if its worker fails to start, the live consistency report retries exactly once (failed starts: %i)',
+  'the live consistency report retries only once when its worker fails to start %i time(s)',
   async (missing) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

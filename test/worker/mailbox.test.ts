@@ -86,7 +86,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     expect(fetches()).toBe(0);
   });
 
-  test('the download starts in the background at the first link cut and, if it fails, is retried at the next cut', async () => {
+  test('the download starts when a network link is first cut, and a failed download is retried at the next cut', async () => {
     const { hear, said, settle, fetches } = opened();
 
     hear(load(1, plain));
@@ -143,7 +143,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'intervened 1', 'frame 1']);
     });
 
-    test('the full engine is loaded when an open run continues from a checkpoint that contains a mode switch', async () => {
+    test('resuming from a checkpoint that contains a mode switch loads the full engine', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
@@ -152,7 +152,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('the full engine is loaded when a run continues from a checkpoint whose redo stack holds a mode switch', async () => {
+    test('the full engine is loaded if a restored run has a mode switch that the user could redo', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });
@@ -181,7 +181,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     expect(fetches()).toBe(1);
   });
 
-  test('after a failed download, the worker reports it, handles queued messages, and retries for the next run that needs it', async () => {
+  test('a failed download is reported, and is retried for the next run that needs the full engine', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));
@@ -226,7 +226,7 @@ describe('the engine client while its worker is still downloading the full engin
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('the longer startup timeout applies even if the run that triggered the download has been replaced', async () => {
+  test('keeps the longer startup timeout even if the run that needed the download is replaced', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));

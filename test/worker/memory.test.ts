@@ -55,7 +55,7 @@ test('after re-simulating the same run, only new operation records are sent to t
 });
 
 test.runIf(process.env['PROVE'])(
-  'the displayed simulation shares its operation records in memory with the simulation that runs ahead of playback',
+  'the displayed simulation and the look-ahead simulation share one copy of the operation records',
   () => {
     let now = 0;
     const host = hostOf(runOf({ mode: 'cp', settings: crowd(200) }), () => now);

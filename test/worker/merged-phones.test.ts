@@ -45,11 +45,11 @@ test('when two clients write on opposite sides of a partition, each sees a stale
     { kind: 'heal', at: 5 * SECOND, fibres: APART },
   ]);
   expect(wrote.phone('meera').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
-  // Kabir's value is stale: it lacks client Meera's write, which was acknowledged before his reply.
+  // Kabir's value is stale too: it lacks Meera's write, which was acknowledged before he got his reply.
   expect(wrote.phone('kabir').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
 });
 
-test('a replica of mergeable data is stale only if it lacks another replica’s update', () => {
+test('a CRDT replica is stale only if it lacks another replica’s update', () => {
   const stateWith = (more: Intervention[]) =>
     at(friends, 6, 'list', [
       act(1, 'meera', 'list', 'add', { item: 'diyas' }),

@@ -242,7 +242,7 @@ describe('user input during the guided intro', () => {
     }
   });
 
-  test('the intro accepts a cut of links other than the suggested ones, if it leaves the client Asha on the minority side', () => {
+  test('the user may cut other links than those suggested, if the client Asha ends up on the minority side', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.
@@ -389,7 +389,7 @@ test(`the guided intro shows a CP run without violations and an AP run with a do
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // In about 60% of seeds, the leader is north of the partition and the payment there succeeds. Require only 30%.
+  // About 60% of seeds leave the leader on Ravi's side, so that his CP payment succeeds. Require only 30%.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

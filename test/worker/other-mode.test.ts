@@ -79,7 +79,7 @@ describe('the chart line that shows the same run under another consistency mode'
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
       expect(metricsOf(harness.state().slice)).toEqual(drawn);
-      // After a mode change, the previous mode's metrics (`own`) must at once become the chart's comparison line.
+      // The mode just left must immediately become the chart's comparison line.
       if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
     },
   );
@@ -128,7 +128,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expectToFollow(harness, mode);
   });
 
-  test('the line stays visible after an intervention, a switch to Tunable mode and a change of the read quorum @prove', () => {
+  test('the line stays visible while the user repairs faults or changes the mode or quorum @prove', () => {
     const harness = open();
     harness.frames(40);
     const { actions, store } = harness.app;
@@ -145,7 +145,7 @@ describe('the chart line that shows the same run under another consistency mode'
     }
   });
 
-  test('shows whichever of CP and AP is not in effect, both before and after a mid-run mode switch @prove', () => {
+  test('shows the opposite mode (CP or AP), both before and after a mid-run mode switch @prove', () => {
     const interventions = [{ kind: 'switch', at: ms(3000), service: 'main', mode: 'ap' } as const];
     const harness = open({ run: { ...RUN, interventions } });
     expect(currentMode(harness.state())).toBe('ap');
@@ -290,7 +290,7 @@ describe('replacing the displayed run with another one', () => {
     ['another seed', ({ app }) => app.actions.anotherSeed()],
     ['another traffic level', ({ app }) => app.actions.refit('crowd.size', 4)],
   ])(
-    'if the user seeks back and chooses %s, the timeline keeps its length, even after undo and redo @prove',
+    'the timeline keeps its length when the user seeks back and chooses %s @prove',
     (_, change) => {
       const harness = open();
       harness.app.actions.look(ms(2000));

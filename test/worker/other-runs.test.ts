@@ -28,7 +28,7 @@ const early: Run = {
 };
 const handsOff = { measure: 'unanswered', service: 'orders', strategy: 'hands-off' } as const;
 
-it('a cached what-if run under another strategy (settings preset) continues as time advances, and restarts on a seek back', () => {
+it('a cached what-if run is reused when time advances, and is replaced after a seek back', () => {
   const cache = new OtherRunCache();
   const others = [6, 9, 7].map((seconds) => {
     const simulation = simulated(early, seconds);
@@ -42,7 +42,7 @@ it('a cached what-if run under another strategy (settings preset) continues as t
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('a metric that reruns the simulation under another strategy (settings preset) keeps the run’s non-conflicting settings', () => {
+it('a metric that reruns the simulation under another settings preset keeps the run’s other settings', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];
@@ -51,7 +51,7 @@ it('a metric that reruns the simulation under another strategy (settings preset)
   expect(value(handsOff)).toBeGreaterThan(value(own)! + 10);
 });
 
-it('a metric’s `last` option restricts it to recent operations, and the `times` operator multiplies it', () => {
+it('a metric can be limited to recent operations (`last`) and multiplied by a constant (`times`)', () => {
   const simulation = simulated(early, 6);
   const recent = simulation.history.filter(
     ({ invokedAt, outcome }) => outcome !== null && invokedAt >= 4 * SECOND,
@@ -62,7 +62,7 @@ it('a metric’s `last` option restricts it to recent operations, and the `times
 });
 
 it.each(whatif.grid!.columns)(
-  'in a case study’s results grid, a cell opens a run with its row’s settings preset and its column’s scenario variant: %s',
+  'a cell in a case study’s results grid opens the run for its row and column (column %s)',
   (variant) => {
     const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
     expect(run.scenario).toBe('whatif');

@@ -50,7 +50,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   return { ...harness, begun, rest, choose };
 }
 
-/** The state without `otherMode`, the chart data for a second mode, which is not computed in data-saver mode. */
+/** The state without `otherMode` (a second consistency mode's chart data), which data-saver mode skips. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
 /** Waits until the other modes are prefetched, cuts the network at an earlier time, then seeks back to `AT`. */
@@ -82,7 +82,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('is displayed on selection, before the URL is updated or the workers are sent new runs', () => {
+  test('is displayed as soon as it is selected, and the URL and workers are updated afterwards', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -209,7 +209,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   );
 
   test.each(['before', 'right after'])(
-    'selecting a key to view %s the mode change gives the same result as without prefetching',
+    'viewing another key %s the mode change shows the same state with and without prefetching',
     (when) => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
@@ -318,7 +318,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('if its background worker has died, the mode is simulated afresh when chosen, and the user sees no warning', () => {
+  test('is simulated afresh when chosen, with no warning, if its background worker has died', () => {
     const { state, rest, choose, breakLine, workersLeft } = openAtRest();
     rest();
     breakLine();
@@ -349,16 +349,13 @@ describe('conditions that limit the prefetching of other modes', () => {
     ['a run that is quick to simulate', { lookMs: 0.01 }],
     ['the app is embedded', { embedded: true }],
     ['a single-core device', { device: { hardwareConcurrency: 1 } }],
-  ])(
-    'only the one other mode that the charts draw for comparison is prefetched (condition: %s)',
-    (_, options) => {
-      const { rest, begun } = openAtRest(options);
-      rest();
-      expect(begun).toEqual(['cp', 'ap']);
-    },
-  );
+  ])('only the mode needed for the charts’ comparison line is prefetched (%s)', (_, options) => {
+    const { rest, begun } = openAtRest(options);
+    rest();
+    expect(begun).toEqual(['cp', 'ap']);
+  });
 
-  test('after a switch from CP to Tunable, the existing CP run is reused for the charts’ comparison line', () => {
+  test('after a switch from CP to Tunable, the charts plot CP for comparison without simulating it again', () => {
     const { state, rest, choose, begun } = openAtRest({ lookMs: 0.01 });
     rest();
     choose('tunable');

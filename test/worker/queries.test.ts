@@ -27,7 +27,7 @@ test('reading a run’s event times incrementally gives the same result as readi
   }
 });
 
-test('stepping through the timeline by `decision` stops at every leader change, and by `event` at every protocol event', () => {
+test('timeline stepping can stop at every leader change (`decision` steps) or at every protocol event (`event` steps)', () => {
   const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
   simulation.runUntil(6_000_000);
   const { notes } = simulation;
@@ -45,7 +45,7 @@ interface Search {
   readonly longest: number;
 }
 
-/** Searches for the first event of kind `by` after `from`, as if the user had played to `from + back` and rewound. */
+/** Finds the first event of kind `by` after `from`, as if the user had played to `from + back` and then rewound. */
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
@@ -69,7 +69,7 @@ function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Searc
   return { found: answers[0], total, longest };
 }
 
-test('the search for the next event finds one far in the future, and yields control regularly on the way', () => {
+test('the search for the next event yields control regularly, and finds an event far in the future', () => {
   const at = 21_234_567;
   const run = runWith('ap', [{ kind: 'crash', at, host: 'bkc' }]);
   const { found, longest } = searched(run, 1_000_000);
@@ -104,7 +104,7 @@ test('the search for the next event stops at the end of its time range, even if 
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // Check that more replicas change just after `end`. Otherwise this test could not detect a search that runs too far.
+  // Make sure that replicas do change just after `end`, where a search that overruns would find them.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

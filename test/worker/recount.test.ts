@@ -1,4 +1,4 @@
-/** Recomputes every metric from its definition and the history alone, for a Mumbai run with 200 clients. */
+/** Checks a 200-client run's metrics by recomputing each one from the operation history. */
 import { expect, test } from 'vitest';
 import type { Mode, OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';

@@ -132,7 +132,7 @@ test('a share link copied right after an intervention, undo or redo never carrie
       }
       harness.frame();
     }
-    // Guards against passing trivially with links that never have a hash.
+    // The test would prove nothing if no share link had a hash.
     expect(linksWithHash).toBeGreaterThan(0);
   };
   actions.intervene({ kind: 'crash', host: 'worli' });

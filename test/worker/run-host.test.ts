@@ -108,7 +108,7 @@ test('the worker simulates at most 5 s ahead of the playback position', () => {
   expect(host.frame(1_000_000, 0).outlook.until).toBe(6_000_000);
 });
 
-test('a request for a frame beyond the time simulated so far returns the latest available frame', () => {
+test('if the time budget runs out before the requested time is reached, the worker returns an earlier frame', () => {
   const host = hostOf(runWith('cp'), clockOf(NERVOUS_MS));
   const { time } = decodeFrame(host.frame(60_000_000, 8).block);
   expect(time).toBeGreaterThan(0);
@@ -157,7 +157,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     expect(checkpoint.run.interventions).toEqual([{ kind: 'cut', at: 1_200_001, fibres: ISLAND }]);
   });
 
-  test('creates a timeline branch and keeps the old one if the user has rewound to an earlier time', () => {
+  test('after a rewind, starts a new timeline branch and keeps the old one', () => {
     const host = hostOf(runWith('cp', OPENING_INTERVENTIONS.slice(0, 2)));
     host.frame(2_500_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -236,7 +236,7 @@ describe('undoing interventions in the worker', () => {
     expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
   });
 
-  test('when an intervention in the past has created a branch, undo returns to the original branch and redo to the new one', () => {
+  test('undoing an intervention that created a branch returns to the original branch, and redo returns to the new one', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -386,7 +386,7 @@ test('the balance that a client displays changes only when the client receives a
   ]);
 });
 
-test('a `RunHost` given a checkpoint with different interventions reaches the same trace hash as a fresh run @prove', () => {
+test('a `RunHost` that switches to another list of interventions gives the same trace hash as a fresh run @prove', () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });

@@ -48,7 +48,7 @@ describe('opening another scenario', () => {
 });
 
 describe('adding background traffic', () => {
-  it('the app replays the same interventions with the traffic, and stores the traffic level in the share link', () => {
+  it('replays the user’s existing interventions with the added traffic', () => {
     const { app, state, until } = freshPlay();
     app.actions.pay('asha', 400);
     until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok');

@@ -70,7 +70,7 @@ describe('opening a share link', () => {
     ['an unsupported browser language is skipped', ['mr', 'en-GB'], 'en'],
     ['the link’s is used if no browser language is supported', ['mr'], 'hi-Latn'],
   ] as const)(
-    'chooses the page’s language from the browser’s list and the link (%s)',
+    'chooses the page’s language from the browser’s preferences and the share link: %s',
     (_, languages, expected) => {
       expect(opened(link, { languages }).state().language).toBe(expected);
     },
@@ -100,7 +100,7 @@ describe('opening a share link', () => {
     expect(harness.state().sent).toBeNull();
   });
 
-  test('offers to play the run from its start, but not again after a reload', () => {
+  test('offers to play the shared run from its start, and does not repeat the offer after a reload', () => {
     const harness = opened(link);
     harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
     harness.frames(30);
@@ -127,7 +127,7 @@ describe('opening a share link', () => {
     });
   });
 
-  test('an autoplay link plays from the shared position, and pausing causes no false replay-mismatch warning', () => {
+  test('an autoplay link starts at the shared position, and pausing it shows no warning', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
     sender.until((state) => state.slice.time === 2 * SECOND);
     sender.frames(30);
@@ -262,7 +262,7 @@ describe('opening a share link', () => {
     expect(harness.state().comparedRuns[0]?.settings).toHaveLength(1);
   });
 
-  test('if the user seeks or changes the mode while the link loads, no warning says that the replay differs from the sender’s', () => {
+  test('seeking or changing the mode while the link loads does not trigger the warning that the replay differs', () => {
     const sender = cutOff();
     const { fragment } = sender.app.actions.link({});
     const ways: readonly ((actions: AppHarness['app']['actions']) => void)[] = [

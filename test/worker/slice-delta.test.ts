@@ -134,7 +134,7 @@ const CROWD = runOf({
   ],
 });
 
-test('under traffic, the worker sends only the changes to a run summary, and the main thread rebuilds all of it @prove', () => {
+test('the main thread rebuilds the full run summary from the deltas that the worker sends @prove', () => {
   const sender = new SliceSender();
   const receiver = new SliceReceiver();
   let sent = 0;
@@ -196,7 +196,7 @@ test('operation records with every kind of reply are unchanged after being packe
   expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 
-test('the packer of operation records creates at most 20,000 shared templates, and loses no record beyond that limit', () => {
+test('operation records survive packing and unpacking even when they exceed the limit on shared templates', () => {
   const items = Array.from({ length: 21_000 }, (_, at): [number, OperationRecord] => [
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },

@@ -17,7 +17,7 @@ function delayedFeatures() {
     late: { now: () => here, load: () => coming },
     come: async () => {
       bring();
-      // The extra `then` makes this function continue only after the app's own callbacks on `coming` have run.
+      // The extra `then` lets the app's own callbacks on `coming` run first.
       await coming.then(() => undefined);
     },
   };
@@ -37,7 +37,7 @@ test('a saved run is not overwritten while the app’s lazy-loaded code is still
   expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
 });
 
-test('if a mode is chosen while its code is loading, it is applied afterwards, and interventions made meanwhile are kept', async () => {
+test('a mode chosen before its code has loaded is applied later, without losing interventions made meanwhile', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');

@@ -74,7 +74,7 @@ describe('two browser tabs with the app open', () => {
     expect(next.state()).toMatchObject({ run, playhead });
   });
 
-  test('running one tab’s draft in the scenario editor does not discard the other tab’s draft', () => {
+  test('running a scenario from the editor in one tab keeps the other tab’s unsaved draft', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     const [one, other] = [editorOf(first.app), editorOf(second.app)];

@@ -86,8 +86,8 @@ test('an intervention in the past creates a timeline branch, and the original br
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // Both counts are 1, but of different runs. `branches` holds the CP run saved during setup. `branchesOf` lists the
-  // current run, and hides the CP run because it has no interventions.
+  // `branches` holds only the CP run saved during setup. `branchesOf` omits that run, which has no interventions, and
+  // lists the current run instead.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -153,7 +153,7 @@ test('a timeline branch keeps its name and number when another branch forks from
   expect(summarize().map(([number]) => number)).toEqual([3, 2, 1]);
 });
 
-test('undoing the first intervention made after “Start again” does not restore the previous run’s interventions', () => {
+test('undoing an intervention made after “Start again” does not bring back the previous run’s interventions', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -173,7 +173,7 @@ test('undoing the first intervention made after “Start again” does not resto
   expect(kinds()).toEqual([]);
 });
 
-test('undo creates a new timeline branch, and redo discards that branch unless the user has played it forward @prove', () => {
+test('undo creates a timeline branch, and redo discards it unless the user has played on since the undo @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -265,7 +265,7 @@ test('moving an intervention to an earlier time creates a new branch of the run 
   expect(harness.state().run).toEqual(run);
 });
 
-test('after a timeline fork, an intervention that the original branch made after the fork can be reapplied on the new branch', () => {
+test('an intervention from the original timeline branch can be reapplied on a new branch that forked before it', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { run, frontier } = harness.state();

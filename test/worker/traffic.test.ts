@@ -129,7 +129,7 @@ describe('the background clients’ wallets', () => {
 
 describe('playback speed with background traffic', () => {
   it.each(['mumbai', 'india'])(
-    'stays at 1× after a partition in the scenario %s, so that each side finishes 20 requests within 5 s @prove',
+    'stays at 1× after a partition in the scenario %s @prove',
     (scenarioName) => {
       const harness = playground(scenarioName);
       const { app, state } = harness;
@@ -196,7 +196,7 @@ describe('a page that the user leaves idle', () => {
     expect(state().playing).toBe(true);
   });
 
-  it('if the user paused the page, an intervention does not resume playback', () => {
+  it('if the user paused playback, an intervention does not resume it', () => {
     const { app, state } = idle();
     app.actions.play(false);
     app.actions.cut(['harbour']);

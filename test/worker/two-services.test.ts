@@ -20,7 +20,7 @@ const scenario: Scenario = {
   ],
 };
 
-test('a client of a second wallet service is shown with its operations', () => {
+test('the run summary includes the clients and operations of a second wallet service', () => {
   const pay = { kind: 'change', key: 'nest', change: { kind: 'pay', amount: 200 } } as const;
   const run = runOf({
     scenario,
@@ -65,7 +65,7 @@ describe('when the page displays the second of two services', () => {
     expect(write.of).toBe(3);
   });
 
-  test('quorum sizes exclude the second service’s hosts that only coordinate requests', () => {
+  test('coordinator-only hosts are left out of the replica count', () => {
     const outside = withSavings({ dynamo: { coordinator: 'outside' } });
     expect(levelsOf({ ...outside, shown }, 'tunable').write.of).toBe(main.hosts.length - 1);
   });

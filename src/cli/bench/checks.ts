@@ -136,7 +136,7 @@ const WAITING = 1000;
 const HOLDS = 400_000;
 
 /**
- * Measures the online checker's heap growth and time per event. Also compares that time with one event queue pop and
+ * Measures the online checker's heap growth and its time per event, also as a multiple of an event queue's pop and
  * push.
  */
 function liveCost(): Record<string, number> {

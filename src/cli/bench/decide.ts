@@ -1,6 +1,6 @@
 /**
- * Benchmark P20: the speed of `decide`, against a baseline that does the same runs with `simulate --runs` on the
- * released engine.
+ * Benchmark P20: the speed of the `decide` command. The baseline is the same simulations, run with `simulate --runs` on
+ * the released engine.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

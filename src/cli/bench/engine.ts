@@ -89,12 +89,12 @@ export const observationCost = guard('P5', (engines) => {
 });
 
 /**
- * The measured CPU cost of one message in etcd's Raft library, in "holds". A hold is one pop and one push on our event
- * queue. See P14 in the README.
+ * Measured CPU cost of one message in etcd's Raft library, in units of one pop plus one push on our event queue (a
+ * "hold"). See P14 in the README.
  */
 const ETCD_HOLDS = 40;
 
-/** Counts messages between replicas only, because etcd's Raft library, our comparison, has no clients. */
+/** Counts only messages between replicas, for a fair comparison with etcd's Raft, which has no clients. */
 function betweenReplicas(run: Run): number {
   let count = 0;
   const counter = {

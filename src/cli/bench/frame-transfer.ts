@@ -1,6 +1,6 @@
 /**
- * Benchmark P8: cost of sending a frame from the worker to the page as one transferred buffer, relative to a structured
- * clone of the frame's objects. Uses three runs, as in the comparison view.
+ * Benchmark P8: compares two ways to send a frame from the worker to the page, a transferred buffer and a structured
+ * clone. Uses three runs, as the comparison view does.
  */
 import { MODES, createSimulation } from '../../engine/index.ts';
 import type { Mode } from '../../engine/index.ts';

@@ -63,7 +63,7 @@ function inFlight(): number {
   return simulation.flights(0).length;
 }
 
-/** Profiles a run's playback in a browser. `ready` is a page expression that must be true before and after profiling. */
+/** Profiles playback in a browser. `ready` is JavaScript that must be true in the page before and after. */
 async function measurePlayback(
   built: BuiltPage,
   compare: readonly Run[],

@@ -23,8 +23,7 @@ const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' :
 
 /** Generates an EDN history without our header line, so that `check` must infer the initial values. */
 function textOf(model: JudgedModel, events: number, seed: number): string {
-  // Bank histories get no lost replies, because identical transfers with unknown outcomes would leave the check
-  // undecided.
+  // Lose no replies in bank histories: identical transfers with unknown outcomes would leave the check undecided.
   const history = historyOf(model, { events, seed, ...(model === 'bank' && { lost: 0 }) });
   return writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 }

@@ -10,8 +10,8 @@ import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
 /**
- * The simulated time at which to measure the heap with both workers alive. Soon afterwards, the long history makes the
- * page stop the second worker, which simulates another mode.
+ * The simulated time at which to measure the heap with two workers running. Soon after, the history grows so long that
+ * the page stops the worker that precomputes another mode.
  */
 const BOTH_UNTIL = 130_000_000;
 

@@ -1,6 +1,6 @@
 /**
- * Benchmark P4: cost of a "hold" (pop the next event, push a later one) in our event queue, against flatqueue (unstable
- * on ties) and tinyqueue (ordered by time, then sequence). All use the same delays.
+ * Benchmark P4: the cost of popping an event and pushing a later one (a "hold"). Compares our event queue with
+ * flatqueue (unstable on ties) and tinyqueue (stable), using the same delays.
  */
 import FlatQueue from 'flatqueue';
 import TinyQueue from 'tinyqueue';

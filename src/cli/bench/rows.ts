@@ -17,7 +17,7 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/** Benchmark targets. Those of P1, P3, P5 and P14 are the released engine's worst results, to catch regressions. */
+/** Benchmark targets. P1, P3, P5 and P14 catch regressions: each is the last release's worst result. */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),
@@ -136,7 +136,7 @@ export function timed(work: () => void, clock = wallMs): number {
 /** Warm-up ends after `STABLE_ROUNDS` rounds without a speedup, or after `WARM_UPS` rounds in all. */
 const STABLE_ROUNDS = 4;
 const WARM_UPS = 40;
-/** A round counts as a speedup only if it takes less than this fraction of the best time; smaller gains are noise. */
+/** To ignore noise, a round is a speedup only if its time is below this fraction of the best so far. */
 const SPEEDUP_THRESHOLD = 0.95;
 
 /** Repeats the functions until they stop getting faster, to warm up the JIT. Returns the number of rounds. */

@@ -19,7 +19,7 @@ export function hashText32(text: string): number {
   return mix32(hash);
 }
 
-/** Order-dependent hash of safe integers, each taken as two words. The result is unsigned 32-bit. */
+/** An order-dependent, unsigned 32-bit hash of safe integers, using both the low and high bits of each. */
 export function hashIntegers(integers: readonly number[]): number {
   let hash = 0x9e3779b9;
   for (const integer of integers) {

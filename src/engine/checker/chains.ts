@@ -1,6 +1,6 @@
 /**
- * Maps each version of a register to the operations that wrote and read it (`Cluster`). Versions form chains: a
- * read-modify-write links its new version to the version that it read.
+ * Maps each register version to the operations that wrote and read it. Read-modify-writes link the versions into
+ * chains.
  */
 import type { VersionId } from '../model.ts';
 import type { EvidenceEdge } from './evidence.ts';
@@ -9,7 +9,7 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /** Returns evidence that `version` took effect: a chain of updates leading to a version that a client read. */
+  /** Evidence that `version` took effect: the chain of updates from it to a version that a client read. */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
@@ -23,10 +23,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /**
-   * Returns evidence that `version`, `block.fVersion` and `block.sVersion` lie on one chain of versions: the update
-   * edges between them.
-   */
+  /** The update edges that prove `version`, `block.fVersion` and `block.sVersion` lie on one chain. */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
     const edges: EvidenceEdge[] = [];
@@ -40,8 +37,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /**
-   * Returns the newest version that is known to have existed before the event with index `call`. Only versions whose
-   * write began at or after the event with index `since` are considered.
+   * Returns the newest version known to exist before event `call`, ignoring versions whose write began before event
+   * `since`. Both are event indices.
    */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;

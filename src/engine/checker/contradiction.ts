@@ -8,17 +8,14 @@ import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 export interface OrderCycle {
-  /** Why one operation (A) must come after another (B): a single edge from B to A. */
+  /** Why operation A must come after operation B: a single edge from B to A. */
   readonly after: readonly Because[];
-  /** Why A must also come before B, which contradicts `after`: a path of edges from A to B. */
+  /** Why `after` is contradicted: a path of edges that orders the same two operations the other way. */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
-  /**
-   * The operations in the violation. If `contradiction` is set, it shows that the first two must each precede the
-   * other.
-   */
+  /** The violation's operations. If there is a `contradiction`, the first two must each precede the other. */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
@@ -33,7 +30,7 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : explainAmong(members, blame);
   while (!found) {
-    // No contradiction yet. Add the writes that these operations saw, which may determine the version order, and retry.
+    // No contradiction found yet. Retry with the writes that these operations read, which may imply an order.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MOST_MEMBERS;
@@ -70,7 +67,7 @@ export function explainAmong(
   };
 }
 
-/** Reindexes a cycle for a reordered subset of its operations. `order` lists the old indices. */
+/** Rewrites a cycle's operation indices for a new list, in which `order[i]` is item i's old index. */
 export function reindexCycle(order: readonly number[], { after, before }: OrderCycle): OrderCycle {
   const placed = ({ from, to, why, reader, replaced }: Because): Because => ({
     from: order.indexOf(from),
@@ -83,8 +80,8 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
 }
 
 /**
- * Converts a simulated operation to the imported-history format. An update becomes a plain write if the version that it
- * read is not among the versions under examination (`ids`).
+ * Converts a simulated operation to the format of imported histories. An update that read a version outside `ids`
+ * becomes a plain write.
  */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,

@@ -33,7 +33,7 @@ function violation(
 }
 
 /**
- * Builds the violation for a read of a value whose write had failed or not yet begun. `shown` proves that the value was
+ * Builds the violation for reading a value whose write had failed or not yet begun. `shown` is the evidence of the
  * read.
  */
 export function thinAir(
@@ -66,8 +66,8 @@ export function fork(
 }
 
 /**
- * Builds the violation for a stale read: `version` was returned although a later version had already been written.
- * `chain` is the sequence of updates that leads from `version` to that later one.
+ * Builds the violation for a stale read of `version`. `chain` lists the updates that had already superseded it, oldest
+ * first.
  */
 export function staleInChain(
   event: HistoryEvent,
@@ -90,8 +90,8 @@ export function staleInChain(
 }
 
 /**
- * Reports a violation in which two chains of updates, `u` and `v`, must each precede the other. An operation invoked at
- * `call` returned `version`, part of `u`. `links` are the edges within each chain.
+ * Reports two update chains, `u` and `v`, that must each precede the other. The offending operation began at `call` and
+ * returned `version`, which is in `u`. `links` are the edges within the chains.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -116,10 +116,7 @@ export function blockConflict(
   );
 }
 
-/**
- * Returns two reads-from edges for a chain of versions (`block`): one to the operation that completed first, and one to
- * the operation that was invoked last.
- */
+/** For a chain of versions, returns the reads-from edges to its first-completed and last-invoked operations. */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],

@@ -11,9 +11,7 @@ import { registerEffectOf } from './search/registers.ts';
 
 export interface ImportedRecords {
   readonly records: readonly OperationRecord[];
-  /**
-   * The number of results that could not be converted exactly, such as a read of a value that several operations wrote.
-   */
+  /** How many results could not be tied to one version, such as a read of a value that was written twice. */
   readonly undecided: number;
 }
 

@@ -23,7 +23,7 @@ export interface Witness {
   readonly operations: readonly number[];
   /** The ordering constraints that form a cycle among the operations. Empty if no cycle was found. */
   readonly edges: readonly JudgedEdge[];
-  /** The operation that conflicts with the rest, and the results that would have been valid for it. */
+  /** `blame` is the operation that conflicts with the rest; `fine` lists results that would have been valid. */
   readonly blame: number;
   readonly fine: readonly unknown[];
 }

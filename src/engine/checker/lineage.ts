@@ -19,10 +19,7 @@ class Node {
   readonly parent: Node;
   readonly jump: Node;
   readonly root: Node;
-  /**
-   * The first node of the path that contains this node. The tree is split into paths so that `isAncestorOf` can skip a
-   * path at a time. Only a node's first child continues its path.
-   */
+  /** The start of this node's path, a chain of first children. It lets `isAncestorOf` skip a whole path at a time. */
   readonly line: Node;
   private isCarriedOn = false;
 
@@ -56,10 +53,7 @@ function jumpFrom(parent: Node): Node {
 
 export class Lineage {
   private nodes = new ByOperation<Node>();
-  /**
-   * Versions whose ancestry is not yet connected to the initial version. Each key is a version whose parent is unknown,
-   * and its value lists that version's descendants, parents before children.
-   */
+  /** For each version whose parent is still unknown, its descendants. Parents are listed before their children. */
   private detached = new Map<VersionId, VersionId[]>();
 
   /** Records that `version` was derived from `parent`. Later calls for the same version are ignored. */

@@ -13,7 +13,7 @@ export class LinearizabilityChecker {
   private violated = false;
   private readonly midway: boolean;
 
-  /** Set `midway` if checking starts at a consistency mode switch, so that earlier operations are not seen. */
+  /** Set `midway` if checking starts at a consistency mode switch, without the operations before it. */
   constructor(midway = false) {
     this.midway = midway;
   }

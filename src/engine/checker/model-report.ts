@@ -250,7 +250,7 @@ class HistoryReplay {
   constructor(records: readonly OperationRecord[]) {
     this.records = records;
     this.places = new Map(records.map(({ id }, place) => [id, place]));
-    // `filter` removes the holes that `eventsOf` leaves for events that carry no information.
+    // `eventsOf` returns a sparse array (it skips uninformative events), and `filter` removes the holes.
     this.events = eventsOf(records).filter(() => true);
   }
 
@@ -277,7 +277,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. Pass true for `hold` if they are known to hold; then reads are only counted. */
+  /** Checks the session guarantees. If they are known to `hold`, only counts the reads that they apply to. */
   sessions(
     models: WeakModels,
     hold: boolean,

@@ -35,8 +35,8 @@ export class RegisterChecker {
   private epoch = 0;
   private resetAt = -1;
   /**
-   * The register's version when checking last restarted, or null if not yet known. `initialShownBy` is the operation
-   * that revealed that version.
+   * `initial` is the register's version at the last restart of the check, or null until it is known. `initialShownBy`
+   * is the operation that revealed it.
    */
   private initial: VersionId | null = INITIAL;
   private initialShownBy: OperationId = INITIAL;
@@ -125,8 +125,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Fast path for an update that extends a chain of versions at its end (`front`), and whose own version is still
-   * unread. It skips the checks that cannot fail in this case.
+   * Fast path for an update that read the last version of a chain (`front`) and has not itself been read yet. Skips the
+   * checks that cannot fail in this case.
    */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
@@ -261,8 +261,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the `version` that an operation saw, and returns a violation if it cannot have been current. Returns null
-   * (no verdict) if version and operation both predate the checker's last reset.
+   * Looks up the version that an operation saw. Returns a violation if that version cannot have been current, or null
+   * if both the version and the operation predate the checker's last reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
@@ -270,8 +270,8 @@ export class RegisterChecker {
     if (this.preSwitch?.appears(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // This version predates a mode switch, and a `newer` one has replaced it. Record it as overwritten, so that a
-        // read of it is reported as stale and not as a value that was never written.
+        // A version from before the mode switch has since been overwritten. Record that, so that a read of it is
+        // reported as stale and not as a value that was never written.
         const proof = supersededBy(newer);
         const fOp = event.operation;
         const retiredVersion = {

@@ -1,6 +1,6 @@
 /**
- * Tracks retired versions: those so old that reading them violates linearizability. To bound memory, only recent ones
- * are stored. Older ones are inferred from each client's write order.
+ * Tracks versions so old that reading them violates linearizability ("retired"). To bound memory, only the latest are
+ * stored; the rest are inferred from each client's write order.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
@@ -9,8 +9,8 @@ import type { Cluster } from './zones.ts';
 export interface RetiredVersion {
   readonly version: VersionId;
   /**
-   * The checker's epoch when it found this version overwritten. `proof` is valid only during that epoch, which ends at
-   * the next violation.
+   * The checker's epoch when this version was found overwritten. Each violation starts a new epoch, which invalidates
+   * `proof`.
    */
   readonly epoch: number;
   readonly failed: boolean;
@@ -30,8 +30,8 @@ export interface RetirementProof {
 }
 
 /**
- * An empty proof, for a version that the checker dropped although it was not overwritten: either its write failed, or
- * the checker restarted after a violation.
+ * A placeholder for a version that the checker dropped without proof of an overwrite: its write failed, or the checker
+ * restarted after a violation.
  */
 export const NO_PROOF: RetirementProof = {
   newer: 0,
@@ -55,11 +55,11 @@ export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProo
 });
 
 export class RetiredVersions {
-  /** The current, unfinished batch of retired versions, oldest first. Lookups are rare, so a list suffices. */
+  /** The batch of retired versions being filled, oldest first. Lookups are rare, so a list suffices. */
   private currentRow: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];
-  /** For each client, the highest version id dropped from `rows` to save memory. Immutable, so clones can share it. */
+  /** Per client, the highest version id that `rows` dropped to save memory. Immutable, so clones share it. */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
   /**

@@ -1,25 +1,25 @@
 /**
- * Per-session state for the four session guarantees. For each key and guarantee it holds the versions that later reads
- * must not be older than. Of two comparable versions only the newer is kept, so there is usually just one.
+ * Per-session state for the four session guarantees: for each key and guarantee, the oldest version that a later read
+ * may return. There are several only if those versions are concurrent.
  */
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
 /**
- * A lower bound for a session's reads of one key: they must return `version` or something newer. The session read or
- * wrote that version itself, or depends on another session that did.
+ * The oldest version of a key that a session may still read. The session has read or written that version, or depends
+ * on a session that has.
  */
 export interface Floor {
   readonly version: VersionId;
-  /** The other session's write through which this session came to depend on `version`. Null if there is none. */
+  /** If `version` is an indirect dependency, the other session's write that introduced it. Otherwise null. */
   readonly via: VersionId | null;
-  /** The next entry in this key's linked list of lower bounds. There are several if versions are concurrent. */
+  /** The next lower bound for the same key. A key has several if its versions are concurrent. */
   readonly beside: Floor | undefined;
 }
 
 /**
- * How one version's age compares with another's. There are two results for "older": `values` if the replies to clients
- * prove it, and `versions` if the servers' version order does.
+ * A version's age relative to another. `values` and `versions` both mean "older", as proved by the values that clients
+ * saw or by the servers' version order.
  */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;

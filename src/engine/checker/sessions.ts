@@ -61,7 +61,7 @@ export class SessionChecker {
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
     if (event.f !== 'read' && seen !== undefined) this.lineage.link(record.id, seen);
-    // A compare-and-set is not a read: its `seen` is the version it expected, which the session may not have read.
+    // A compare-and-set is not a read: its `seen` is only the version that it expected.
     const broken =
       seen === undefined || op.f === 'cas' ? NOTHING : this.read(event, client, key, seen);
     if (event.f !== 'read') this.wrote(client, key, record.id);
@@ -90,7 +90,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** When cloning a simulation, pass the clone's `order` function. The default reads the original simulation. */
+  /** When cloning a simulation, pass the clone's `order`, or the copy keeps consulting the original. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();

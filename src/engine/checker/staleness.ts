@@ -1,5 +1,5 @@
 /**
- * Measures how stale successful reads are, from values alone so that modes are comparable. A write is missed if it
+ * Measures read staleness from the returned values alone, so that modes are comparable. A read misses a write that
  * began after the returned value was written and ended before the read began.
  */
 import { ByKey } from '../history/by-key.ts';

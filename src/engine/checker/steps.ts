@@ -31,7 +31,7 @@ export function transactionOf(operation: RecordedOperation): RecordedTransaction
   const { index: at, process, type, asked, answered, call, end, key: of } = operation;
   const rawSteps = (type === 'ok' ? (answered ?? asked) : asked) as readonly (readonly unknown[])[];
   const steps = rawSteps.map(([f, key, value]): MicroOperation => {
-    // Prefix with the operation's key, since each key is a separate namespace.
+    // An operation's own key, if it has one, is a namespace for the keys in its transaction.
     const name = of === null ? String(key) : `${of}/${String(key)}`;
     return { f: SHORT[String(f)]!, key: name, value: value ?? null };
   });

@@ -24,16 +24,11 @@ export interface IsolationJudgement extends Judgement {
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /**
-   * Set if the isolation level in `holds` was neither refuted by an anomaly nor confirmed by a valid transaction order.
-   */
+  /** Set if no anomaly rules out the isolation level `holds`, but no transaction order was found to prove it. */
   readonly isUnproven?: true;
 }
 
-/**
- * Limits on the search for the first violating event: the most operations that the history may have, and the most steps
- * that the search may take.
- */
+/** Limits on the search for the first violating event: history size in operations, and search steps. */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
 /** The search for a serial order may take this many steps per transaction, plus `LEAST_STEPS`. */
@@ -130,8 +125,7 @@ function firstBadOf(
     return hasAnomaly(known, recordsOf(history, known));
   });
   if (isWhole) return firstBad;
-  // The dependency graph is incomplete and may have missed an earlier violation, so run the full search on the events
-  // before `firstBad`.
+  // An incomplete dependency graph can miss an earlier violation, so search the events before `firstBad`.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: STEPS_TO_DATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;

@@ -52,8 +52,8 @@ export interface SessionViolation {
   readonly blame: OperationId;
   readonly returned: VersionId;
   /**
-   * `expected` is the newer version that the client should have seen. For monotonic writes and writes-follow-reads,
-   * `via` is a write that the client saw and that depends on `expected`.
+   * `expected` is the newer version that the client should have seen. For monotonic writes and writes-follow-reads, the
+   * client saw the write `via`, which depends on `expected`.
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;

@@ -24,11 +24,11 @@ export interface Cluster {
   write: 'open' | 'ok' | 'unknown';
   previous: VersionId | null;
   next: VersionId | null;
-  /** For a version written by a compare-and-set: the version that the compare-and-set expected to replace. */
+  /** If a compare-and-set wrote this version, the version that it expected to replace. */
   readonly expects: VersionId | null;
   /**
-   * The id of the `Block` (chain of successive updates) that contains this version. 0 if no operation has observed the
-   * version, so its write may never have taken effect.
+   * The id of this version's `Block` (a chain of successive updates). 0 if nothing has observed the version, in which
+   * case its write may not have taken effect.
    */
   block: number;
   f: number;
@@ -42,10 +42,7 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /**
-   * The first operation to complete on this chain of versions. It read or wrote `fVersion`, and completed at event
-   * index `f`.
-   */
+  /** The first operation to complete (at event `f`) on this chain of versions. It read or wrote `fVersion`. */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;

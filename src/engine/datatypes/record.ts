@@ -41,10 +41,7 @@ export interface ChangeContext {
    * earlier changes.
    */
   readonly replica: ReplicaId;
-  /**
-   * The number of replicas. Absent under a replicated log such as Raft's, which decides each change once for all
-   * replicas.
-   */
+  /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
   readonly copies?: number;
   readonly id?: OperationId;
   /** `client` is the client that made the request. `shown` is the content that it last saw for this key, if known. */
@@ -78,10 +75,7 @@ export interface ModeSwitchContext {
   readonly copies: number;
   /** Time of the consistency mode switch. Equal on all replicas, so it identifies the switch. */
   readonly since: Micros;
-  /**
-   * How replicas agree after the switch: through a replicated log (`log`), or by each applying changes independently
-   * (`versions`).
-   */
+  /** After the switch, replicas either share a replicated `log` or apply changes independently (`versions`). */
   readonly to: AgreesBy;
 }
 
@@ -95,14 +89,14 @@ export interface RequestedChange {
 
 /** A request to another service. The result is delivered to the calling key as an action named `returned`. */
 export interface Call {
-  /** Idempotency key: the same for every caller and retry. */
+  /** Idempotency key. It stays the same across retries, even from another replica. */
   readonly id: OperationId;
   readonly service: string;
   readonly key: Key;
   readonly change: Change;
   /** The payment stage that makes this call. Timeout and backoff restart with each stage. */
   readonly stage: string;
-  /** Backoff between attempts; the last pause repeats. */
+  /** Backoff delays between attempts. The last one is reused for any further attempts. */
   readonly pauses: readonly Micros[];
   /** How long to wait before the first attempt of this call. */
   readonly delay?: Micros;
@@ -126,7 +120,7 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** The limit that blocked a change. Such a request is `failed`; `declined` is for insufficient funds. */
+/** The limit that blocked a change. The outcome is then `failed`; `declined` means insufficient funds. */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -149,7 +143,7 @@ export interface Kind {
   readonly only?: readonly ('pay' | 'add')[];
   /** Adapts this data type to a scenario's options, by returning the `Kind` properties to override. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
-  /** Set if the CRDT's `change` needs the other replicas' last known contents to decide whether to refuse a change. */
+  /** Set if `change` needs to know what the other replicas last held in order to accept or refuse a change. */
   readonly needsOthers?: true;
   /**
    * Background maintenance that each replica performs on a CRDT once a second, such as passing unused spending rights
@@ -163,7 +157,7 @@ export interface Kind {
   };
   /** The state machine of a payment that spans several services, such as a saga. Absent for plain data types. */
   readonly flow?: FlowTable;
-  /** The actions that another service's multi-step payment may call on this data type. */
+  /** The actions of this data type that another service may call as part of a multi-step payment. */
   readonly serves?: readonly string[];
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
@@ -183,10 +177,7 @@ export interface Kind {
   readonly greatest?: Siblings;
   /** Set if this CRDT accepts plain writes. Each write is merged in as an `add` and does not replace the content. */
   readonly mergesWrites?: true;
-  /**
-   * Counts lost updates: acknowledged changes in `asked` that `content` provably lacks. `first` is the key's initial
-   * content.
-   */
+  /** Counts the acknowledged changes in `asked` that `content` provably lacks. `first` is the initial content. */
   readonly missing?: (
     content: Content,
     asked: readonly RequestedChange[],
@@ -197,11 +188,11 @@ export interface Kind {
    * deduplicate operations themselves, which requires a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /** Returns a change that cancels operation `id` before it arrives. Null if the operation has already arrived. */
+  /** Builds a change that cancels operation `id` in advance. Null if that operation has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /** The change to apply instead of `change` if it is over a rate limit. Null if `change` is exempt. */
+  /** Returns what to apply in place of a `change` that exceeds a rate limit, or null if it is exempt. */
   readonly decline?: (change: Change) => Change | null;
-  /** The other services to call in order to complete this change. Empty if its operation, `id`, has already started. */
+  /** The other services that this change needs to call. Empty if operation `id` has already started. */
   readonly needs?: (
     content: Content,
     key: Key,
@@ -221,7 +212,7 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** Pairs of replica id and count, sorted by id. Not indexed by id, because Raft derives ever larger ids from its term. */
+/** A count per replica, sorted by id. Stored as pairs because ids grow with the term under Raft. */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>

@@ -40,8 +40,8 @@ export interface YearCost extends OutcomeCosts {
   readonly machines: number;
   readonly total: number;
   /**
-   * The break-even point: how many hours per year a data centre must be cut off for this consistency level to cost the
-   * same as the level that it is compared with (`against`).
+   * How many hours per year a data centre must be cut off for this consistency level to cost the same as the baseline
+   * level.
    */
   readonly breakEven: Crossing | null;
 }

@@ -9,7 +9,7 @@ import type { GridTask, RunFigures, SiteFigures } from './measure.ts';
 import { gridTrafficOf, keyCountOf, leaderSiteOf, levelRun, rateOf } from './scenario.ts';
 
 export interface GridColumn {
-  /** `none`, `off:SITE`, `apart:SITE:SITE`, `slow` or `storm`. */
+  /** `none`, `off:SITE` (site cut off), `apart:SITE:SITE` (pair cut apart), `slow` or `storm`. */
   readonly id: string;
   readonly kind: FailureKind;
   /** Indices of the data centres that this failure targets. */
@@ -88,7 +88,7 @@ export interface SiteSummary extends Counts {
 export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
-  /** The data centre with the lowest availability: its index, its availability, and the min and max over runs. */
+  /** The least available data centre: its index, its availability, and that figure's range across runs. */
   readonly worstSite: number;
   readonly availability: number;
   readonly range: readonly [number, number];

@@ -18,10 +18,7 @@ import type { Intervention, Run } from '../scenario/types.ts';
 import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 
 export interface SiteFigures {
-  /**
-   * Each read's latency in ms; Infinity if unanswered. Measured from the end of failover (`SETTLED_AT`) until the
-   * failure ends.
-   */
+  /** The latency in ms of each read between `SETTLED_AT` and the end of the failure; Infinity if unanswered. */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** The longest outage, measured from an unanswered request to the next answered request. */
@@ -53,12 +50,12 @@ export interface GridTask {
 const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
 /**
- * Counts messages and records which version each write read. `clone` resets and returns this same object, which is safe
- * because the cloned simulations run one at a time.
+ * Counts messages and records which version each write read. `clone` just resets this object, which is safe because
+ * cloned simulations run one at a time.
  */
 class Tally implements Observer {
   messages = 0;
-  /** Maps each replicated write to the version that it read. The history lacks this for unacknowledged writes. */
+  /** The version that each replicated write read. The history records this only for acknowledged writes. */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {
@@ -79,8 +76,8 @@ class Tally implements Observer {
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
-   * For each key, how far back in time the final version's ancestors can be traced. An earlier write may still be an
-   * ancestor, so it does not count as lost.
+   * For each key, the time before which the final version's ancestry is unknown. Writes before it may be ancestors, so
+   * they do not count as lost.
    */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {

@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * The downtime that a consistency level must beat to count as more available: 80% of `hourly`, minus one minute a year.
- * Smaller gains count as ties, because the inputs are only assumptions.
+ * The downtime that a consistency level must beat to count as more available: 20% less than `hourly`, minus one minute
+ * a year. Smaller gains are ties, because the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -26,8 +26,8 @@ export interface Standing {
   readonly lostWrites: number;
   readonly doubledWrites: number;
   /**
-   * `unanswered` is the share of requests that get no answer in the worst-hit data centre, for each kind of failure.
-   * `downHours` is the resulting downtime per year.
+   * `unanswered`: for each kind of failure, the fraction of requests unanswered in the worst-hit data centre.
+   * `downHours`: the resulting downtime per year.
    */
   readonly unanswered: Hourly;
   readonly downHours: number;
@@ -42,8 +42,8 @@ export interface Recommendation {
   /** True if several consistency levels were equally available, and the recommended one was chosen for its latency. */
   readonly byLatency: boolean;
   /**
-   * The nearest break-even point, and the consistency level that wins beyond it. Found by varying the assumed yearly
-   * hours of one kind of failure at a time. Null if there is none.
+   * The level that would win after the smallest change to the assumed yearly hours of one kind of failure, and that
+   * break-even point. Null if there is none.
    */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available of the rejected consistency levels. Null unless it is more available than the chosen one. */
@@ -94,8 +94,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // If two consistency levels are almost equally available, the faster one wins. `toBeat` adds the margin by which
-      // the slower one must be better.
+      // The faster of two levels wins unless the slower is more available by a margin, which `toBeat` adds.
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

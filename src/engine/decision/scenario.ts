@@ -15,7 +15,7 @@ import type { DecisionInput, DecisionLevel } from './decision.ts';
 
 const PHONES = ['meera', 'kabir', 'divya'];
 export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
-/** Cap on simulated requests per second per data centre, averaged over those that have clients. */
+/** Cap on the mean simulated requests per second of the data centres that have clients. */
 const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
@@ -31,10 +31,7 @@ const constant = (ms: number): LatencySpec => ({
   micros: Math.max(1, Math.round(ms * 1000)),
 });
 
-/**
- * Converts the user's data centres to sites. Site ids are sanitised and kept short, because a network link's id joins
- * two of them and has a length limit.
- */
+/** Converts the user's data centres to sites. Ids are kept short so that two fit in a network link's id. */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   let abroad = 0;
@@ -60,8 +57,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // A site's replicas connect through a hub, so a round trip between two of them crosses four links. Give each link a
-  // quarter of the site's shortest round trip (0 within a site counts as 0.1 ms).
+  // A round trip between two replicas of a site crosses four links, via a hub. So each link gets a quarter of the
+  // site's shortest round trip. A within-site round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -77,8 +74,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Stop routing from taking a faster detour: give every link the same `latency`, which routing compares. Messages
-    // get their real delay from the per-class overrides in `classes`.
+    // Routing would take a faster detour, so make all links look equally slow to it. The real delays go in `classes`,
+    // which override `latency` for messages.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -124,8 +121,8 @@ export const rateOf = (traffic: readonly Traffic[]): number =>
   sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
 
 /**
- * Scales down the request rates that the user entered, keeping the proportions between sites. The results are
- * unaffected, because replicas in these runs process requests instantly.
+ * Scales the user's request rates down in proportion. This does not change the simulated outcomes, because these runs
+ * have no processing time.
  */
 export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
   const active = sites.filter(({ rate }) => rate > 0).length;
@@ -171,10 +168,7 @@ export interface RunShape {
   readonly end?: Micros;
 }
 
-/**
- * Builds a failure-free run at consistency level `level`, with seed 1. The run's first sites are the data centres of
- * `decision`, in order.
- */
+/** Builds a failure-free run at `level`, with seed 1. Its site list starts with the data centres, in order. */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;

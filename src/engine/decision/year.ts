@@ -34,8 +34,8 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /**
- * The break-even point of two consistency levels: they cost the same at `hours` a year of failure `kind`. `more` is
- * true if more hours favour the alternative level, false if fewer do.
+ * The break-even point: two consistency levels cost the same if failure `kind` lasts `hours` per year. `more` is true
+ * if more hours favour the alternative level.
  */
 export interface Crossing {
   readonly kind: TroubleKind;

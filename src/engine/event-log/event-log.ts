@@ -13,7 +13,7 @@ import type { Measurer } from '../measure/measurer.ts';
 import type { World } from '../measure/world.ts';
 
 export const EVENT_LOG_LINES = 600;
-/** A repeated event merges into an existing log line only within this time of its last occurrence. */
+/** A repeat of an event joins the earlier event's log line only if the two are at most this far apart. */
 const FOLD_WITHIN: Micros = 3_000_000;
 const FOLD_REACH = 16;
 
@@ -24,7 +24,7 @@ const NOTHING: readonly never[] = [];
 
 /** An event log line that can still absorb repeats of its event. It is mutable for speed; readers get immutable lines. */
 interface Entry {
-  /** Copy-on-write token of the log that owns this entry. Any other log must copy it before writing. */
+  /** Identifies the log that owns this entry. Other logs share it and must copy it before writing. */
   readonly pen: object;
   readonly serial: number;
   readonly first: Micros;
@@ -32,12 +32,9 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /**
-   * The ids of this log line's operations, with background operations replaced by 0. Empty if all are background
-   * operations.
-   */
+  /** The ids of this log line's manual operations, with 0 for each background one. Empty if none is manual. */
   readonly hands: readonly OperationId[];
-  /** The latest event merged into this entry. `events` is how long the operation history was at that moment. */
+  /** The latest event merged into this entry, and the length of the operation history at that time. */
   happening: Happening;
   events: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -46,7 +43,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** A separate function for speed: with this closure inside `manualIdsIn`, V8 would allocate on every call. */
+/** Kept out of `manualIdsIn` for speed: the closure would make V8 allocate on every call of that function. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -62,7 +59,7 @@ export class EventLog implements Observer {
   /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
   private topics: number[] = [];
   private begun = 0;
-  /** Tags the entries that this log may edit in place. Cloning replaces the tag, so shared entries get copied first. */
+  /** Marks the entries that this log may edit in place. Replaced on cloning, for copy-on-write. */
   private pen = {};
   /** How many violations and lost writes have already been logged. */
   private violations = 0;
@@ -99,7 +96,7 @@ export class EventLog implements Observer {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
-    // The type cast is safe: the kernel treats these events as opaque, but all of them come from protocols.
+    // The cast is safe: every note comes from a protocol, although the kernel's type for it is opaque.
     this.add(now, slot, note as Happening);
   }
 
@@ -120,8 +117,7 @@ export class EventLog implements Observer {
   died({ id, death, messageClass, from, to, serves }: Flight): void {
     if (!death || id === this.dropped) return;
     const { why, fibre, at } = death;
-    // A lost message that serves no client operation (`serves === 0`), such as a heartbeat, is attributed to no
-    // replica. All such losses then fold into one log line.
+    // Attribute lost background messages, such as heartbeats, to no replica, so they share one log line.
     const slot = serves === 0 ? NOWHERE : from >= 0 ? from : to;
     this.add(at, slot, { kind: 'died', why, fibre, messageClass, from, to, serves });
     this.report(at);
@@ -237,7 +233,7 @@ export class EventLog implements Observer {
     return NOTHING;
   }
 
-  /** Returns the recent log entry that this event repeats, ready to be modified, or null if there is none. */
+  /** Returns the recent log entry that this event duplicates, or null. The entry is safe to mutate. */
   private repeated(
     now: Micros,
     topic: number,
@@ -261,8 +257,8 @@ export class EventLog implements Observer {
   }
 
   /**
-   * True if the event may be merged into an earlier log line. Commits and the starts of quorum rounds are merged only
-   * under background traffic, when they would flood the log.
+   * True if the event may be merged into an earlier log line. A commit or the start of a quorum round keeps its own
+   * line, unless background traffic would flood the log with them.
    */
   private mayFold(happening: Happening): boolean {
     const { kind } = happening;

@@ -57,7 +57,7 @@ export type Happening =
   | KernelFact
   | RunFinding;
 
-/** All non-protocol event kinds, for the test that each has a translation. */
+/** All non-protocol event kinds. A test checks that each has a translation. */
 export const OTHER_HAPPENINGS = [
   'cut',
   'healed',
@@ -98,7 +98,7 @@ export interface LogPolicy<H = Happening> {
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
   /** The ids of the operations that this event's log line mentions. Id 0 stands for the initial value. */
   readonly names?: (happening: H) => readonly OperationId[];
-  /** The links or replicas that this event concerns, by index. A merged log line collects them in its `all` field. */
+  /** Indexes of the links or replicas that an event concerns. A merged log line collects them in `all`. */
   readonly lists?: (happening: H) => readonly number[];
   /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
@@ -230,7 +230,7 @@ const LOG_POLICIES: {
 
 export type NumberedLogPolicy = LogPolicy & { readonly number: number };
 
-/** Logging and merging rules by event kind. All entries have the same fields, which keeps access fast in V8. */
+/** Each event kind's rules for the event log. All entries share one object shape, for fast access in V8. */
 const BY_KIND = /* @__PURE__ */ byKind();
 
 function byKind(): ReadonlyMap<string, NumberedLogPolicy> {

@@ -7,7 +7,7 @@ import type { PolicyNote } from '../protocol/policy/notes.ts';
 export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
   readonly time: Micros;
   readonly slot: Slot;
-  /** The measurements that made the policy change its active rule. Null if a crash or a protocol switch did. */
+  /** The measurements that triggered the rule change. Null if a crash or a protocol switch caused it. */
   readonly seen: PolicyNote['seen'] | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A copy-on-write map keyed by operation or version id, stored in fixed-size tiles. Ids in use at the same time fall in
- * only a few tiles, which limits copying and CPU cache misses.
+ * A copy-on-write map keyed by operation or version id. Ids in use at the same time share a few fixed-size blocks
+ * (tiles), which limits copying and CPU cache misses.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';
@@ -20,8 +20,8 @@ const placeOf = (client: number, ordinal: number): number =>
 
 export class ByOperation<T> {
   /**
-   * The entries, in a grid of fixed-size blocks (tiles) indexed by client and then by operation number. Client ids are
-   * shifted up by 1, because the initial version has client id -1.
+   * The entries, tiled by client and operation number. Client ids are offset by 1, as the initial version belongs to
+   * client -1.
    */
   private rows: (Tile<T> | undefined)[][] = [];
   private pen = {};

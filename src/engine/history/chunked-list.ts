@@ -1,7 +1,4 @@
-/**
- * An append-mostly list with cheap clones. Chunks are shared and copied on the first write after a clone, so a
- * change in one branch never shows in another.
- */
+/** An append-mostly list that is cheap to clone. Clones share their chunks, which are copied on write. */
 const CHUNK_BITS = 8;
 const CHUNK = 1 << CHUNK_BITS;
 

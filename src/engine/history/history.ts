@@ -34,7 +34,7 @@ export interface OperationRecord {
   readonly place: number;
   /** True if issued by an `invoke` intervention (the user or a script) instead of the workload. */
   readonly byHand: boolean;
-  /** Index within the service of the replica that the request was first sent to. */
+  /** The replica that the request was first sent to, as an index within its service. */
   readonly replica: number;
   readonly outcome: Outcome | null;
   readonly why?: Why | undefined;
@@ -54,8 +54,8 @@ export interface HistoryEvent {
   readonly service: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   /**
-   * The operation's type. When an update is declined, its completion event is recorded as a successful `read`. A
-   * declined compare-and-set is recorded as a `fail` with the reason `mismatch`.
+   * The operation's type. A declined update completes as a successful `read`; a declined compare-and-set completes as a
+   * `fail` with the reason `mismatch`.
    */
   readonly f: 'read' | 'write' | 'update' | 'cas';
   readonly key: Key;

@@ -69,7 +69,7 @@ export class History {
     return this.manualPositions.length > 0;
   }
 
-  /** True if the user or a script issued the operation. Checks the client first, to skip most lookups. */
+  /** True if the user or a script issued the operation, rather than the background workload. */
   isManual(id: OperationId): boolean {
     return this.manualClients.includes(clientOf(id)) && this.operation(id)?.byHand === true;
   }

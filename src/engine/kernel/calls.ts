@@ -1,6 +1,6 @@
 /**
- * Builds the messages for a replica's calls to other services. A call's target, delay and loss do not depend on other
- * traffic, so a call meets the same network conditions in every consistency mode.
+ * Builds the messages for calls between services. A call's target, delay and loss are independent of other traffic, so
+ * they are the same in every consistency mode.
  */
 import { STEPS, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';
@@ -23,8 +23,8 @@ export type CallsFor = (all: readonly Replica[]) => Calls;
 const CALL = hashText('call');
 
 /**
- * Creates the function that builds a request from one service to another. `replicasFrom` lists the called service's
- * replicas in the order in which successive attempts try them.
+ * Returns a builder of requests from one service to another. `replicasFrom` lists the called service's replicas, in the
+ * order in which to try them.
  */
 export const callsBy =
   (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallsFor =>

@@ -32,8 +32,8 @@ export type ChainOrigin =
 const BOOT = 'boot';
 
 /**
- * Decodes a message's `cause` id into what started its causal chain: a client's request attempt, a timer or a replica's
- * boot. The id holds only a hash of a timer's name, so each name in `timers` is tried.
+ * Decodes a message's `cause` id into the origin of its causal chain: a client request, a timer or a replica's boot.
+ * The id stores only a hash of a timer's name, so `timers` lists the possible names.
  */
 export function beginningOf(
   cause: number,

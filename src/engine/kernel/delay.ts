@@ -40,7 +40,7 @@ function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): 
   return sampleMixture(delay.parts, draw);
 }
 
-/** Samples a weighted mixture with one random number: `draw` picks a part, then is rescaled to [0, 1) to sample it. */
+/** Samples a weighted mixture. `draw` is used twice: to pick a part and then, rescaled, to sample it. */
 function sampleMixture(
   parts: readonly { readonly weight: number; readonly of: Delay }[],
   draw: number,

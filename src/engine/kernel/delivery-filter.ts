@@ -40,7 +40,7 @@ export class DeliveryFilter {
       ) ?? Array.from({ length: hosts }, () => []);
   }
 
-  /** True if the message can be delivered now; otherwise drops or queues it. `from` is the sending host, or -1. */
+  /** True if the message is deliverable now, else drops or queues it. A `from` of -1 skips host-pair faults. */
   admits(transit: Transit, from: number, replica: Replica): boolean {
     const { pairs } = this;
     if (from >= 0 && pairs.any) {

@@ -1,6 +1,6 @@
 /**
- * A host's disk with group commit: one sync runs at a time and covers all earlier appends. As a simplification, a sync
- * even covers commit log records that could wait for the next periodic sync.
+ * A host's disk with group commit: one sync runs at a time and covers all earlier appends. For simplicity, that
+ * includes commit log records that are not due to be synced yet.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';
@@ -35,8 +35,7 @@ export class Disk {
 
   /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
   begin(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
-    // Do nothing if a sync is already running. Check this before `takesNoTime`, because a sync that began during a
-    // slow-disk fault must take its full time even if the fault has ended.
+    // Check this before `takesNoTime`: a running sync takes its full time, even if the slow-disk fault has since ended.
     if (this.endsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);

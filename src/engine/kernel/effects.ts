@@ -119,8 +119,8 @@ export class Effects implements Out<ProtocolTypes> {
   }
 
   /**
-   * Notes that this step sends a message to replica `slot`, and returns true if it may already have sent one. False
-   * positives occur because the mask has only 16 bits.
+   * Records a send to replica `slot`. Returns true if this step may already have sent to it; the 16-bit mask can give
+   * false positives.
    */
   private mark(slot: number): boolean {
     const before = this.written;

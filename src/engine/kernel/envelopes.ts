@@ -45,10 +45,7 @@ export function messageTo(
   );
 }
 
-/**
- * Builds a request message from a client or service. Sending waits until the sender's journal is synced up to position
- * `after`.
- */
+/** Builds a request message. It is not sent until the sender's journal is synced up to position `after`. */
 export function requestTo(
   to: Replica,
   from: Endpoint,
@@ -96,7 +93,7 @@ export function answerTo(
 export const isClientLeg = ({ kind }: Pick<Flight, 'kind'>): boolean =>
   kind === 'request' || kind === 'reply';
 
-/** True if a replica forwards this message to another on behalf of a client (see `Protocol.once`). */
+/** True if one replica is forwarding this message to another for a client. */
 export function isRelayed(
   { from, to, payload }: Pick<Flight, 'from' | 'to' | 'payload'>,
   replicas: readonly Pick<ReplicaView, 'protocol'>[],

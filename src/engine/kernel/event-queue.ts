@@ -1,6 +1,6 @@
 /**
- * Priority queue of events (a 4-ary heap), ordered by time, then insertion order. The sort key is one double, which
- * covers only 2.4 h of simulated time, so later events wait in a separate list.
+ * Event queue (a 4-ary heap), ordered by time, then insertion order. Both are packed into one double, which spans only
+ * 2.4 h of simulated time, so later events wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 

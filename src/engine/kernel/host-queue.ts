@@ -1,7 +1,6 @@
 /**
- * A host's request queue (`serviceMicros`): one worker, FIFO, bounded. An input that finds it full is rejected
- * before any effect. Zero-cost inputs (timers, heartbeats, votes) bypass it, and a host without a service time has
- * no queue. Simplification: a real server would share several workers between services.
+ * A host's bounded FIFO queue, used if `serviceMicros` is set. When it is full, an input is rejected before it has any
+ * effect. Timers, heartbeats and votes bypass it. Unlike a real server, it has only one worker.
  */
 import type { Micros } from '../model.ts';
 import type { Transit } from './transit.ts';
@@ -19,7 +18,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** The cap on all queued inputs, for a queue whose own `bound` counts only client requests. */
+/** Hard limit on queue length. Needed when `bound` limits only client requests, not other messages. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {

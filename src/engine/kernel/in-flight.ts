@@ -7,13 +7,10 @@ const DEATHS_STAY: Micros = 2_000_000;
 const DEATHS_IN_A_ROW = 256;
 
 export class InFlight {
-  /** Messages in flight. A lost or delivered one stays until no queued event refers to it. */
+  /** Messages in flight, plus lost or delivered ones that a queued event still refers to. */
   places: (Transit | undefined)[] = [];
   private free: number[] = [];
-  /**
-   * The most recently lost messages. When this list is full, it moves to `rows`, which clones can share because it is
-   * immutable.
-   */
+  /** Recently lost messages. Once full, the list is moved into `rows` and never changed, so clones share it. */
   private deaths: Transit[] = [];
   private rows: readonly (readonly Transit[])[] = [];
 
@@ -42,7 +39,7 @@ export class InFlight {
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.rows, this.deaths]) {
-      // Each batch is sorted by time of loss, so skip it if even its last message was lost before `since`.
+      // Each batch is sorted by loss time, so skip the batch if its last message was lost before `since`.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
     }

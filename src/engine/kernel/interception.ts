@@ -33,7 +33,7 @@ export interface InterceptionPort {
 
 export type InterceptionFor = (port: InterceptionPort) => Interception;
 
-/** An action's index is written to the trace, so only append to this list. */
+/** Only append to this list, because its indices are part of the trace hash. */
 const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['deed'][] = [
   'drop',
   'double',
@@ -56,7 +56,7 @@ export class Interception {
   private doubled: number;
   /** Maps a duplicate message's id to the original's id, for messages that must take effect only once. */
   private readonly same: Map<number, number>;
-  /** Ids of the duplicated messages that have already been delivered once, so that further copies have no effect. */
+  /** Ids of duplicated messages that were already delivered once. Later copies have no effect. */
   private readonly letIn: Set<number>;
 
   constructor(port: InterceptionPort, original?: Interception) {
@@ -83,12 +83,12 @@ export class Interception {
     return this.stopped.has(id);
   }
 
-  /** True if a message is being held, or an intervention is waiting for its target message or never found it. */
+  /** True if any message is held, or any intervention has not found the message that it targets. */
   get any(): boolean {
     return this.stopped.size + this.awaited.length + this.missed.length > 0;
   }
 
-  /** The times of the interventions that missed: the targeted message was not in flight, and will not be sent later. */
+  /** The times of the interventions that failed because their target message was never found in flight. */
   get inVain(): readonly Micros[] {
     const gone = this.awaited.filter(({ serves }) => this.port.clients.isOver(serves));
     return [...this.missed, ...gone.map(({ at }) => at)];
@@ -109,11 +109,10 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // Ignore the automatic release that ends a timed hold (`isOwn`) if the message is not in flight. It might otherwise
-    // cancel a later hold.
+    // A timed hold's automatic release (`isOwn`) must not cancel a later hold, so ignore it if its message is gone.
     if (act.isOwn) return;
     if (act.deed === 'release') {
-      // A release cancels any hold that is still waiting for this message to be sent.
+      // A release cancels any hold that is still waiting for the message to be sent.
       this.awaited = this.awaited.filter((hold) => hold.deed !== 'hold' || !isSame(hold, act));
     } else if (act.serves === 0 || clients.isOver(act.serves)) {
       this.missed = [...this.missed, act.at];
@@ -162,8 +161,8 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message's queued event normally removes it from the in-flight list. Remove it here if it has no event, as when
-    // it is waiting behind an earlier message.
+    // A message normally leaves the in-flight list when its event fires. One that waits behind an earlier message has
+    // no event, so remove it here.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -190,8 +189,7 @@ export class Interception {
   }
 
   private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
-    // Ignore a hold's automatic release (`isOwn`) if the message was already released, even if it has since been held
-    // again.
+    // A timed release (`isOwn`) ends only the hold that scheduled it, not a later hold of the same message.
     if (isOwn && this.stopped.get(transit.id) !== at) return;
     this.stopped = new Map([...this.stopped].filter(([id]) => id !== transit.id));
     if (!this.takeOut(transit)) return;
@@ -200,7 +198,7 @@ export class Interception {
     if (!this.isRepeat(transit) && !this.manualReply.takes(transit)) this.port.arrive(transit);
   }
 
-  /** True if this message duplicates one already delivered. A duplicate is marked as delivered but not processed. */
+  /** True if a copy of this message was already delivered. If so, marks it delivered without processing it. */
   private isRepeat(transit: Transit): boolean {
     const first = this.same.get(transit.id);
     if (first === undefined) return false;

@@ -1,7 +1,6 @@
 /**
- * The discrete-event kernel: runs replicas, clients and the network in (time, sequence) order and records the
- * trace. Interventions run first within their microsecond, in list order, and use no sequence number. `clone`
- * copies all mutable state.
+ * The discrete-event kernel: runs replicas, clients and the network in time order and records the trace. On a tie,
+ * interventions run first, in list order, then other events in sequence order.
  */
 import { unboxed } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
@@ -141,7 +140,7 @@ export class Kernel implements ClientOut {
     return this.transport.network.condition(this.core.now, index);
   }
 
-  /** A host's extra disk sync time in microseconds, and the number of messages waiting for it to resume. */
+  /** A host's added disk sync delay (µs) and, if it is paused, how many messages are waiting for it. */
   host(index: number): { readonly diskExtra: Micros; readonly waiting: number } {
     return {
       diskExtra: this.members.diskExtra(index),
@@ -178,7 +177,7 @@ export class Kernel implements ClientOut {
     this.clients.start(0, this);
   }
 
-  /** Time of the next event or intervention, or Infinity. May be too early if a timer has been postponed. */
+  /** A lower bound on the time of the next event or intervention (a timer may be postponed), or Infinity. */
   nextAt(): Micros {
     return Math.min(this.core.queue.nextTime(), this.interventions[0]?.at ?? Infinity);
   }

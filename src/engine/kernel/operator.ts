@@ -8,10 +8,7 @@ export type OperatorRequest = Extract<
   { kind: 'members' | 'takeover' | 'transfer' }
 >;
 
-/**
- * The highest epoch (the number of the latest forced takeover) on any of the service's replicas. A new takeover must
- * use a higher one.
- */
+/** The service's highest epoch on any replica. Each forced takeover must start a higher one. */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(
     ...replicas.map((one) => (one.service === service && one.protocol.branches?.rank(one)) || 0),

@@ -34,8 +34,8 @@ export class Outbox {
   }
 
   /**
-   * Rejects a message because the replica is down or overloaded. A client request gets a failure reply. A peer's
-   * message is answered only on overload, and only if the protocol defines a `refusal`.
+   * Rejects a message because the replica is down or overloaded. Clients always get a failure reply; peers get one only
+   * on overload, if the protocol defines a `refusal`.
    */
   refuse(replica: Replica, transit: Transit, why: 'down' | 'overload'): void {
     const { core } = this;

@@ -1,7 +1,7 @@
 /** Faults that drop (`block`) or queue (`hold`) one host's messages to another. They act on arrival, not in transit. */
 
 export type HostPair = readonly [from: number, to: number];
-/** `block` drops arriving messages. `hold` queues them until the pair is released. */
+/** What happens to one host's messages to another: `block` drops them, `hold` queues them until released. */
 export type PairFault = 'block' | 'hold';
 
 const BIT: Readonly<Record<PairFault, number>> = { block: 1, hold: 2 };

@@ -62,7 +62,7 @@ export interface Flight {
   dueAt: Micros;
   /** `waiting` means that the message has arrived but is held by a fault, or the receiving host is paused. */
   fate: 'flying' | 'waiting' | 'delivered' | 'died';
-  /** When, why and where the message was lost: the link (-1 at an endpoint) and the position on it, in thousandths. */
+  /** When, why and where it was lost. `fibre` is -1 at an endpoint; `where` is in thousandths of the link. */
   death: {
     readonly at: Micros;
     readonly why: LossReason;
@@ -73,7 +73,7 @@ export interface Flight {
 }
 
 export interface ClientPort {
-  /** The operations so far. Used to find a value's version when the user replies in place of a replica. */
+  /** The operations so far. When the user writes a reply by hand, its value's version is looked up here. */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;

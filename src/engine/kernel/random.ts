@@ -9,7 +9,7 @@ export interface Purpose {
   readonly hash: number;
 }
 
-/** A draw recorded for tests. Equal keys must give equal values in every run with the same seed. */
+/** A random draw, recorded so that tests can check that the same seed and key always give the same value. */
 export interface RecordedDraw {
   readonly purpose: string;
   readonly key: readonly number[];
@@ -36,14 +36,14 @@ export function purpose(name: string): Purpose {
 
 export const upper = (x: number): number => Math.floor(x * 2 ** -32) | 0;
 
-/** Returns a non-negative id for one attempt of a client operation. Every message that the attempt causes carries it. */
+/** A non-negative id for one attempt of a client operation, carried by every message that results from it. */
 export function attemptCause(id: OperationId, attempt: number): number {
   return id * 128 + (attempt % 128);
 }
 
 /**
- * Returns an id for the `ordinal`-th firing of a timer, which every message caused by that firing carries. It is
- * negative, so it cannot collide with the ids of client requests.
+ * The id carried by all messages that a timer's `ordinal`-th firing causes. Negative, so that it cannot collide with a
+ * client request's id.
  */
 export function timerCause(slot: number, timerHash: number, ordinal: number): number {
   return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
@@ -98,10 +98,7 @@ export class KeyedRandom {
     return value;
   }
 
-  /**
-   * Precomputes the part of the hash that `keyedDraw` can reuse across draws. Drawing this way is faster than
-   * `uniform`, but the draws are not reported to `recorder`.
-   */
+  /** Precomputes a hash prefix for `keyedDraw`. That is faster than `uniform`, but bypasses `recorder`. */
   prefix(purpose: Purpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);
   }

@@ -47,8 +47,8 @@ export class Replica implements ReplicaView {
   /** Outgoing messages and replies that wait for a disk sync, in order. */
   held: Transit[] = [];
   /**
-   * Outgoing messages are held until the journal has been synced to disk up to this position. Positions count from the
-   * very first record, including records that have since been truncated.
+   * Outgoing messages wait until the journal is synced to disk up to this position. Truncating the journal does not
+   * shift positions.
    */
   gate = 0;
   private announced: readonly Announced[] = [];
@@ -144,7 +144,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Removes the pending sync notifications of all records that are now on disk, and returns the newest. */
+  /** Dequeues the `synced` notifications whose records have reached the disk, and returns the newest. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -188,15 +188,12 @@ export class Replica implements ReplicaView {
     return this.base + this.records.length;
   }
 
-  /**
-   * Marks the first `count` journal records (counted since the journal began) as durable. If this makes a snapshot
-   * durable, the records before that snapshot are discarded.
-   */
+  /** Marks the first `count` records ever appended as durable, and discards those before a durable snapshot. */
   sync(count: number): void {
     const before = this.synced;
     // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
     this.synced = Math.max(before, count - this.base);
-    // The periodic sync stays due only if some records are still unsynced.
+    // A pending periodic sync is no longer needed once all records are synced.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;

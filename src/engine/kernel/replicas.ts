@@ -238,8 +238,8 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // Hold the host's queued messages until it resumes; `admits` stores them. For simplicity, their processing then
-    // starts over, ahead of later arrivals.
+    // `admits` holds the host's queued messages until it resumes. For simplicity, their processing then starts over,
+    // ahead of later arrivals.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }
@@ -285,8 +285,7 @@ export class Replicas implements HostPort {
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocols[service] !== protocol.name;
     this.protocols[service] = protocol.name;
-    // Messages with ids below `sent` belong to the old protocol. Send time would be ambiguous, since both protocols can
-    // send at this instant.
+    // Tell the old protocol's messages apart by id, not by send time: both protocols can send at this instant.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;
@@ -360,7 +359,7 @@ export class Replicas implements HostPort {
     return this.disks[host]!.takesNoTime;
   }
 
-  /** Sends the messages that waited for the disk and delivers the `synced` input, unless the replica is paused. */
+  /** After a disk sync, sends the messages that waited for it and notifies the protocol. Not while paused. */
   private flushSynced(replica: Replica): void {
     if (replica.paused) return;
     if (replica.held.length > 0) {

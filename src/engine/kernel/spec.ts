@@ -42,7 +42,7 @@ export interface HostSpec {
   readonly clockOffset: Micros;
   /** Microseconds that the clock gains per true second (negative: loses). Defaults to 0. */
   readonly clockDrift?: number;
-  /** Capacity of the input queue for replicas with a service time. Defaults to 32. */
+  /** Input queue capacity (default 32). Applies only if the host's replicas take time to process inputs. */
   readonly queue?: number;
   readonly queueCounts?: 'inputs' | 'requests';
 }
@@ -63,7 +63,7 @@ export interface Successor {
 /** Returns the protocol and configuration that a running replica uses after a mode switch, or null if unchanged. */
 export type ModeTransition = (was: ReplicaView) => Successor | null;
 
-/** A scripted or user intervention with names resolved. `act` is passed unchanged to `ClientPort.act`. */
+/** A scripted or user intervention, with the names of hosts and links resolved to indices. */
 export type ResolvedIntervention =
   | {
       readonly kind: 'cut';
@@ -163,10 +163,7 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
-  /**
-   * True if the simulator scheduled this intervention itself, to release a message that was held for a fixed time. In
-   * that case `nth` holds the message's id instead of an index.
-   */
+  /** True for the automatic release of a message held for a fixed time. `nth` is then the message's id. */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;
@@ -187,7 +184,7 @@ export interface FibreCondition {
  */
 export interface Network {
   readonly detectionDelay: Micros;
-  /** For each link, the position of its cut in per mille from end a, or -1 if it is intact. */
+  /** Where each link is cut, in thousandths of its length from end `a`; -1 if it is intact. */
   readonly cuts: readonly number[];
   send(now: Micros, transit: Transit, draws: KeyedRandom): void;
   duplicates(transit: Transit, draws: KeyedRandom): boolean;

@@ -20,7 +20,7 @@ interface Timer {
   deadline: Micros;
   /** Time of the timer's current queued event; Infinity if none. */
   queuedAt: Micros;
-  /** Number of queued events for this timer, including stale ones. */
+  /** How many events in the event queue belong to this timer, including ones for outdated deadlines. */
   queued: number;
   firings: number;
 }
@@ -51,7 +51,7 @@ export class Timers {
     return (timer.hash ??= hashText(timer.name));
   }
 
-  /** Sets a timer's deadline. Queues an event only if the timer has none queued for that time or earlier. */
+  /** Sets a timer's deadline. Queues no new event if one already queued will fire by then. */
   set(index: number, deadline: Micros, queue: QueueTimer): void {
     const timer = this.timers[index]!;
     timer.deadline = deadline;

@@ -57,7 +57,7 @@ function put(at: number, x: number): number {
 }
 
 export class Trace {
-  /** The low and high halves of the hash, kept in a typed array because plain fields would be stored as slower floats. */
+  /** The hash's low and high halves. A typed array is faster, as plain fields would be stored as floats. */
   private readonly halves = Int32Array.of(0x243f6a88, 0x85a308d3);
   private readonly texts: Map<string, number>;
 
@@ -173,7 +173,7 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // No need to hash a CRDT's state (`is`): its `mark` field is already a hash of the applied changes.
+      // Skip a CRDT's state (the `is` field), because the `mark` field beside it already hashes its changes.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

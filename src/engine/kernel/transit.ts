@@ -12,15 +12,12 @@ export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /**
-   * A hash that tells apart messages with the same `cause`. It is computed from the `index` of the message that
-   * triggered this one.
-   */
+  /** Tells apart messages with the same `cause`. It is a hash derived from the triggering message's `index`. */
   readonly index: number;
 }
 
 export interface Resent {
-  /** `losses` counts this message's lost transmissions. The first was sent at `since` and the latest at `lastLeft`. */
+  /** How many transmissions were lost. `since` and `lastLeft` are the send times of the first and last. */
   readonly losses: number;
   readonly since: Micros;
   readonly lastLeft: Micros;
@@ -75,7 +72,7 @@ export class Transit implements Flight {
   /** Distinguishes messages of one causal chain with the same sender, receiver and class. */
   readonly index: number;
   readonly payload: object;
-  /** The absolute position up to which the sender's journal must be synced before this message is sent. */
+  /** The message is sent only once the sender's journal is synced up to this absolute position. */
   readonly after: number;
   /** Assigned in send order; -1 until the message is sent. */
   id = -1;
@@ -147,7 +144,7 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /** Salt for this message's random delay and loss, so that messages with the same cause get different draws. */
+  /** Random salt that gives each message its own delay and loss, even if several stem from the same event. */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

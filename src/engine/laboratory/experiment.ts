@@ -28,7 +28,7 @@ export interface Measured {
 
 export interface Experiment {
   readonly id: string;
-  /** The paper and the section being cited. Both are short labels, not sentences. */
+  /** Short labels for the cited paper and the section within it. */
   readonly source: { readonly paper: string; readonly where: string };
   readonly published: readonly Published[];
   /** Number of runs when the experiment is run in the browser; possibly too few for rare events. */

@@ -9,7 +9,7 @@ import type { ClassLatencies, ClientSettings, LatencySpec, Scenario } from '../s
 
 /** The longest allowed timer, used to disable timers that must not fire during a run. */
 const NEVER = 3600 * SECOND;
-/** The time between two writes. It is longer than even the slowest messages take; idle time is free to simulate. */
+/** Time between writes, longer than the slowest message takes. Idle time costs nothing to simulate. */
 const GAP = 10 * SECOND;
 
 export interface QuorumSystem {

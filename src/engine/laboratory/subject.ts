@@ -9,7 +9,7 @@ interface Quorums {
 export type Subject =
   /** Read or write latency at the quantile `share`. */
   | ({ readonly kind: 'read-time' | 'write-time'; readonly share: number } & Quorums)
-  /** Share of reads that return the newest write when started `t` ms after its acknowledgement. */
+  /** The fraction of reads that see a write, if they start `t` ms after it is acknowledged. */
   | ({ readonly kind: 'fresh'; readonly t: number } & Quorums)
   /** Measures the fraction of reads that return one of the `k` newest versions. */
   | ({ readonly kind: 'within'; readonly k: number } & Quorums)

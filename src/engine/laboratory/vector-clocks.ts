@@ -1,6 +1,6 @@
 /**
- * Derives vector clocks as in the Dynamo paper (§4.4), which count the writes that each server coordinated. The
- * engine's own vectors hold timestamps instead.
+ * Derives Dynamo-style vector clocks (§4.4), which count the writes that each server coordinated. The engine itself
+ * keeps timestamps in its vectors, not counts.
  */
 import type { VersionId } from '../model.ts';
 import type { DynamoRecord, DynamoVersion } from '../protocol/dynamo/types.ts';

@@ -22,7 +22,7 @@ export interface ProofSetup {
 }
 
 export interface ProofReplies {
-  /** True if the first replica processes the payment; false if it refuses. */
+  /** In the CAP proof exercise, whether the replica that gets the payment accepts it or refuses it. */
   readonly confirms: boolean;
   /** The balance that the second replica returns to a read; null if that replica refuses the read. */
   readonly tells: number | null;
@@ -109,8 +109,8 @@ export interface ProofAttempt {
 }
 
 /**
- * In the CAP proof exercise, the learner chooses two replies: whether to confirm a payment, and which balance to report
- * to a read. Simulates every plausible pair, with and without the payment.
+ * Simulates every plausible answer to the CAP proof exercise, with and without the payment. An answer says whether to
+ * confirm the payment, and which balance a read returns.
  */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
@@ -124,8 +124,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the ways to answer the payment and the read that are consistent and available in both executions, with and
- * without the payment. If `hears` (no partition), the read's answer may differ in each.
+ * Counts the pairs of payment and read replies that are consistent and available whether or not the payment is made.
+ * With `hears` (no partition), the read's reply may depend on the payment.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

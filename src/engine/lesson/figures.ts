@@ -18,8 +18,8 @@ export interface FigureBox {
     | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
   /**
-   * How this box of a lesson diagram is connected to the previous box. With `out`, messages pass only from the previous
-   * box to this one. With `in`, they pass only the other way.
+   * How this box is connected to the previous one. With `out`, messages pass only from that box to this one; with `in`,
+   * only the other way.
    */
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
@@ -32,7 +32,7 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written. In a row that shows the reachable hosts (`reached`), the quorum size needed. */
+  /** The value read or written. If `did` is 'reached', the required quorum size instead. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
@@ -131,7 +131,7 @@ function quorums(seen: Observed): FigureData {
     });
     const readAt = writing?.time ?? one.finishedAt;
     const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
-    // Draw only acknowledged writes. Skip a write made by a read, which is just read repair.
+    // Add a row for the write only if it was acknowledged and is not a read repair.
     if (!acknowledged || one.op.f === 'read') return [read];
     return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
   });

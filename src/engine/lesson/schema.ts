@@ -28,7 +28,7 @@ import { findProofRequests } from './cap-proof.ts';
 import { unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 
-/** The intervention kinds that an exercise can permit. Client requests (`invoke`) are permitted by client id instead. */
+/** The intervention kinds that an exercise can allow. Client requests are allowed separately, per client. */
 const ALLOWABLE_KINDS = interventions.options
   .flatMap(({ entries: { kind } }) => ('literal' in kind ? [kind.literal] : kind.options))
   .filter((kind) => kind !== 'invoke');

@@ -40,7 +40,7 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/** Finds the CAP proof exercise's payment and read in the current run (`seen`), or else in the previous one (`left`). */
+/** Finds the payment and read that the CAP proof exercise uses, in this run (`seen`) or the last (`left`). */
 export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
@@ -54,7 +54,7 @@ function lastCut({ simulation: { scenario, now }, acts }: Observed): number {
 const PAID = { change: 'pay', outcome: 'ok', above: 0 } as const;
 const MEDIAN = { measure: 'latency', percentile: 50 } as const;
 
-/** Builds the metric for each short name. The second argument is the name's prefix: `delhi` in `delhi.answered`. */
+/** Metric builders by short name. For `delhi.answered`, `answered` gets `delhi` as its second argument. */
 const SHORT_FORMS = {
   sees: (_, client) => ({ measure: 'lastRead', client }),
   told: (_, client) => ({ measure: 'amount', client, ...PAID }),
@@ -124,8 +124,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts violations of the invariant `id` in the displayed service. If there is no partition, replicas are expected
-    // to have converged already, with no grace period.
+    // Counts the displayed service's violations of invariant `id`. Without a partition, replicas must already agree:
+    // they get no time to converge.
     case 'broken':
       return breaches(
         id as InvariantName,

@@ -17,11 +17,11 @@ export interface BetOption {
   readonly say?: string;
   /** The option is correct if all these conditions hold at the end of the step. */
   readonly if: readonly Condition[];
-  /** Text key of the feedback for learners who chose this option, if it is wrong. */
+  /** Text key of the feedback shown if the learner picks this option and it is wrong. */
   readonly reply?: string;
   /**
-   * Text key of the explanation to show if this option is correct. It is omitted if the learner chose a wrong option
-   * that has its own feedback (`reply`).
+   * Text key of the explanation shown when this option is the correct one. A learner who chose a wrong option sees that
+   * option's `reply` instead, if it has one.
    */
   readonly why?: string;
 }
@@ -46,10 +46,10 @@ export interface Exercise {
    * changing the consistency mode. If absent, everything is allowed.
    */
   readonly may?: readonly string[];
-  /** Maximum number of interventions. */
+  /** The maximum number of interventions that the learner may make. */
   readonly hands?: number;
   readonly hint?: string;
-  /** Captions that replace the lesson step's own. The first whose conditions hold in the learner's run is shown. */
+  /** Alternative captions for the step. The first whose conditions hold in the learner's run is shown. */
   readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
   /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
   readonly offers?: readonly LessonIntervention[];

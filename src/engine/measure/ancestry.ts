@@ -8,8 +8,8 @@ import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
 /**
- * A version in the ancestry graph. Nodes are shared between simulation clones, so only `met` may change. It is a
- * visited marker: the id of the last graph search that reached the node.
+ * A version in the ancestry graph, shared between simulation clones. Only `met` is mutable: the id of the last graph
+ * search that visited the node.
  */
 interface VersionNode {
   readonly parents: readonly VersionId[];
@@ -21,7 +21,7 @@ interface VersionNode {
   met: number;
 }
 
-/** Once a client has seen this many versions of a key, ancestor versions are pruned from its list. */
+/** Once a client has seen this many versions of a key, adding one to its list prunes that version's ancestors. */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 
@@ -37,7 +37,7 @@ export class Ancestry {
     this.born(INITIAL);
   }
 
-  /** Call when a client starts a write. Records the key's versions that the client has seen as ancestors of `version`. */
+  /** Called when a write starts. Records the versions of `key` that the client has seen as ancestors of `version`. */
   begin(version: VersionId, client: ClientId, key: Key): void {
     const known = this.contexts.get(key)?.[client];
     if (known) this.set(version, known, this.birthOf(version));
@@ -103,9 +103,7 @@ export class Ancestry {
     return copy;
   }
 
-  /**
-   * Visits `version` and its ancestors until `ends` returns true. Skips ancestors whose `birth` rank is below `oldest`.
-   */
+  /** True if `ends` holds for `version` or an ancestor. Skips ancestors whose `birth` is below `oldest`. */
   private search(
     version: VersionId,
     oldest: number,

@@ -20,8 +20,8 @@ export class AvailabilityMeter {
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * Both arrays are indexed by client. `waiting` holds the client's pending operation. `holding` is a bit mask of the
-   * availability definitions (total, sticky, majority) that require it to be answered.
+   * By client: its pending operation (`waiting`), and a bit mask of the availability definitions that require an answer
+   * to it (`holding`).
    */
   private waiting: OperationId[] = [];
   private holding: number[] = [];
@@ -38,7 +38,7 @@ export class AvailabilityMeter {
     this.holding[client] = ownReplicaLive ? MARK.sticky : 0;
   }
 
-  /** Called when a live replica receives the request. `majority`: that replica can reach a majority. */
+  /** Called when a live replica receives the request. `majority` is true if it can reach a majority. */
   received(id: OperationId, majority: boolean): void {
     const client = clientOf(id);
     // Ignore a request that its client is no longer waiting for, such as one that arrives after the client timed out.
@@ -46,7 +46,7 @@ export class AvailabilityMeter {
     this.holding[client]! |= MARK.total | (majority ? MARK.majority : 0);
   }
 
-  /** Counts a finished operation. Returns a `MARK` bit mask of the availability metrics that include it. */
+  /** Counts a finished operation. Returns which availability metrics it counts towards, as `MARK` bits. */
   finished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.open--;

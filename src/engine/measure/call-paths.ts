@@ -13,7 +13,7 @@ export interface ServiceCallHop {
   readonly answer: { readonly yes: boolean; readonly at: Micros } | null;
 }
 
-/** The `called` and `call-returned` events of a Raft leader, redeclared to avoid importing the protocol. */
+/** The shape of Raft's `called` and `call-returned` events, repeated here to avoid importing the protocol. */
 interface CallNote {
   readonly kind: string;
   readonly id: OperationId;

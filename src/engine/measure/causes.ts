@@ -111,10 +111,7 @@ export class Causes {
     return copy;
   }
 
-  /**
-   * Records that a service switched protocol. It therefore runs a protocol other than Raft for part of the run, so its
-   * stale replies need not be bugs.
-   */
+  /** Notes that a service switched protocol. It was not Raft throughout, so its stale reads need not be bugs. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -189,7 +186,7 @@ export class Causes {
     }
     const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
-    // Raft is linearizable, so a violation is a bug. The exception is a local read, which may lag.
+    // In a linearizable service a violation is a bug, unless it involves a local read, which may be stale.
     if (!this.weak.has(reader.service)) return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
     return this.missing({ reader, write, history, carriage: propagation, orderOf, depth: 0 });
@@ -250,14 +247,14 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // An undelivered message that is past `dueAt` is waiting in the host's queue. Assume that it arrives no earlier
-    // than the read's reply.
+    // A message that is overdue but undelivered is queued at the host. Assume that it arrives no earlier than the
+    // read's reply.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // `lag` is how long after the stale read's reply the write arrived. If the write arrived during the read, `lag` is
-    // measured from the read's start instead.
+    // `lag` is how late the write arrived: measured from the read's reply, or from the read's start if the write
+    // arrived before that reply.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
@@ -275,21 +272,21 @@ export class Causes {
   }
 
   /**
-   * Finds the cause of a violation when a replica discarded the missed write in favour of version `by`. If `by` was
-   * acknowledged before the missed write began, clock skew is to blame.
+   * Finds the cause when a replica discarded the missed write in favour of version `by`. It is clock skew if `by` was
+   * acknowledged before that write began.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The stale operation is an update, and its own write won. The missed write must have arrived after the update's
-      // read, so blame replication lag.
+      // The reader is a read-modify-write whose own write won. So the missed write arrived after the read: blame
+      // replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // Nothing overwrote the write, so this replica must have stored it only as a hint (sloppy quorum) and handed it
-    // off. Find out why the write was out of the reader's reach.
+    // No other version replaced the write, so this replica only held it as a hint (sloppy quorum). Find out why the
+    // reader could not reach the write.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -303,8 +300,8 @@ export class Causes {
   }
 
   /**
-   * Returns the replica that coordinated a write, and when it began. This is not recorded for Raft writes, so for those
-   * it assumes the replica that the client contacted.
+   * The replica that coordinated a write, and when the write began. For Raft, which has no such record, assumes the
+   * replica that the client contacted.
    */
   private originOf(write: OperationRecord): Origin | undefined {
     const service = this.serviceOf(write);
@@ -317,10 +314,10 @@ export class Causes {
     const { reader, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.keeps) return this.outOfReach(miss, slot);
-    // One replica both coordinated the missed write and served the read. Blame a crash if it had one in between.
+    // The same replica handled the missed write and the read. If it crashed between them, blame the crash.
     if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
     const at = this.appearances.get(write.id) ?? 0;
-    // If the read began before the write was applied, the cause is lag.
+    // The read began before the write was applied, so blame replication lag.
     if (at > reader.invokedAt) return { kind: 'lag', lag: at - reader.invokedAt };
     return this.beaten(miss, slot, reader.seen?.id ?? null);
   }
@@ -352,7 +349,7 @@ export class Causes {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
         const interval = this.eras.apart(other, slot, from, to);
-        // If the write was never sent to replica `slot`, name the replica that had it (`other`) in the cause.
+        // If the write was never sent to the stale replica, also report which replica had it.
         const holder = wasSent ? {} : this.holder(other);
         if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);
@@ -380,10 +377,7 @@ export class Causes {
     return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /**
-   * Finds a fault in the given time range that paused any of these replicas, or held messages between `slot` and
-   * `others`.
-   */
+  /** Finds a fault between `from` and `to` that paused one of these replicas or held their messages to `slot`. */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

@@ -1,6 +1,6 @@
 /**
- * Measures how long live replicas take to get all data that existed at the last heal, restart or resume. Timing waits
- * until no link is cut or blocked. With no such event, it starts 10 s before the run ends.
+ * Measures how long live replicas take to get all data that existed at the last heal, restart or resume (if none, 10 s
+ * before the run ends). Timing starts only once no link is cut or blocked.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -13,7 +13,7 @@ import type { LiveRunState, World } from './world.ts';
 type Stamp = readonly [number, number];
 /** The state that replicas must reach to converge: Raft's highest log index, or each key's newest timestamp. */
 type Target = {
-  /** The log branch that `index` is on. A forced takeover can fork the log; the highest branch survives. */
+  /** The fork of the log that `index` is on. After a forced takeover, the highest-ranked fork survives. */
   readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
@@ -54,8 +54,8 @@ export class Convergence {
   }
 
   /**
-   * The time from which lagging replicas count as stuck: the time of their last progress plus an allowance for message
-   * delays. Null if no replica is known to lag.
+   * When lagging replicas start to count as stuck: their last progress plus an allowance for message delays. Null if no
+   * replica is known to lag.
    */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
@@ -114,7 +114,7 @@ export class Convergence {
     return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
   }
 
-  /** Called before the events at `now`. In a run with no heal, starts measuring convergence 10 s before the end. */
+  /** Call before the events at `now`. With no heal, convergence is timed from 10 s before the run ends. */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
     if (!this.healed && this.lagging === null && now > start && start >= 0) {
@@ -176,8 +176,7 @@ export class Convergence {
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
       if (own !== branch) return own > branch ? 0 : Infinity;
-      // For Raft, count the unapplied log entries, plus any versions from before a mode switch that are not yet in the
-      // log (`hintsFor`).
+      // For Raft, count the unapplied log entries, plus versions from before a mode switch not yet in the log.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }

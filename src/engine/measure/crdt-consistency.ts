@@ -17,9 +17,9 @@ export interface CrdtMismatch {
 export interface CrdtMeasures {
   /** The first case in which two replicas had received the same updates but held different values. */
   readonly unlike: CrdtMismatch | null;
-  /** The number of comparisons made between the values of two replicas that had received the same updates. */
+  /** How many times two replicas that had received the same updates were checked for equal values. */
   readonly compared: number;
-  /** Total overselling: the sum, over all stock counters, of how far each fell below zero at worst. */
+  /** Total overselling: each stock counter's largest shortfall below zero, summed. */
   readonly belowZero: number;
 }
 
@@ -80,12 +80,12 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // Skip values from a replicated log (they have no `mark`), which are checked elsewhere. Also skip everything once
-      // a mismatch (`unlike`) has been found.
+      // Skip values without a `mark`: they come from a replicated log and are checked elsewhere. Only the first
+      // mismatch is recorded.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
-      // Replicas that have merged the same updates must show the same value. Compare by version vector (`merged`),
-      // because hashes could collide.
+      // Replicas that have merged the same updates must show the same value. Identify those updates by version vector,
+      // since hashes could collide.
       const { merged } = protocol.versions(state).find((version) => version.key === key)!;
       const knowing = `${name}/${merged!.join()}`;
       const known = this.observations.get(knowing);

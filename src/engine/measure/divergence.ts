@@ -1,6 +1,6 @@
 /**
- * Counts pending hints, and the live replicas that lack a key's newest version (under Raft, the one with the highest
- * applied index). Computed on demand, in O(replicas x keys).
+ * Counts pending hints, and live replicas that lack a key's newest version (under Raft, newest by applied index). Costs
+ * O(replicas x keys) per call.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
@@ -37,8 +37,8 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
 }
 
 /**
- * A number that identifies a version. For a CRDT it is `mark`, a hash of all its changes, because `id` identifies only
- * the last change.
+ * Identifies a version by its `id`, or for a CRDT by a hash of all its changes (`mark`), since `id` covers only the
+ * last change.
  */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 

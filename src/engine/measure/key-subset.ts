@@ -16,7 +16,7 @@ import type { World } from './world.ts';
 export interface KeySubset {
   readonly service: string;
   readonly has: (key: Key) => boolean;
-  /** If true, also includes payments that were sent to another service but use an account held by `service`. */
+  /** If true, also includes payments that use an account of `service` through another service. */
   readonly hasFrontServices?: boolean;
   /**
    * @deprecated Use `hasFrontServices`. This has the same effect, and also adds the deprecated `bill` field to the
@@ -129,7 +129,7 @@ const countOf = (closed: readonly OperationRecord[]): Availability => ({
   closed: closed.length,
 });
 
-/** True if the operation returned a value that could be stale. Successful reads and declined payments do. */
+/** True for a successful read or a declined payment, both of which return a value that could be stale. */
 const hasReadResult = ({ op, outcome, seen }: OperationRecord): boolean =>
   seen !== undefined && (outcome === 'declined' || (outcome === 'ok' && op.f === 'read'));
 

@@ -1,6 +1,6 @@
 /**
- * Measures a Raft service's leader changes and leaderless time. A leader counts while it is running and can reach
- * a majority that is not in a later term.
+ * Measures a Raft service's leader changes and leaderless time. A leader counts only while it is running and can reach
+ * a majority of replicas that have not moved to a later term.
  */
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -83,7 +83,7 @@ export class LeadershipMeter implements Observer {
     if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // The leaderless period starts at the old leader's last message, unless a fault has already started it.
+    // Date the leaderless period from the old leader's last message, unless a fault already began it.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;

@@ -1,6 +1,6 @@
 /**
- * Detects lost writes: acknowledged, but stored nowhere or overwritten on all live replicas by an unrelated version. A
- * reported loss is final. Raft services are checked only once their mode is switched.
+ * Detects lost writes: acknowledged, yet stored nowhere or overwritten on all live replicas by an unrelated version. A
+ * report is never retracted. Raft services are checked only after a mode switch.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -84,12 +84,12 @@ export class LostWrites {
   }
 
   /**
-   * Called before a coordinator handles a request. For a blind write (one that does not read first), records that it
-   * deliberately overwrites the versions now held by the replicas in `there`.
+   * Called before a coordinator handles a request. Records that a blind write deliberately overwrites the versions that
+   * the replicas in `there` now hold.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // A request that has already created a version is being retried at another coordinator. Treat it like a blind
-    // write, since it may overwrite more versions there.
+    // If this request already created a version, it is a retry at another coordinator. Treat it as a blind write, since
+    // it may overwrite more versions there.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -105,8 +105,7 @@ export class LostWrites {
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
-    // A blind write replaces every version that its client has seen. Track those versions only if the scenario has
-    // blind writes (`overwrites`).
+    // Record which versions each client has seen, because its blind writes replace them.
     const { overwrites } = this.world;
     if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
@@ -163,7 +162,7 @@ export class LostWrites {
     for (const key of this.suspects.keys()) this.recheckKey(key);
   }
 
-  /** Call when a message or hint that carried `versions` is gone. Schedules a check for lost writes among them. */
+  /** Call when a message or hint carrying `versions` ceases to exist, to recheck whether they are now lost. */
   ended(versions: readonly VersionId[], history: History): void {
     if (this.suspects.size === 0) return;
     for (let i = 0; i < versions.length; i++) {
@@ -174,8 +173,8 @@ export class LostWrites {
   }
 
   /**
-   * Call after a replica handles an input. Returns the versions that no replica has held before. Only the keys in
-   * `changed` are checked, or all keys if it is null.
+   * Call after a replica handles an input. Returns the new versions that it is the first to hold, among the `changed`
+   * keys (null means all keys).
    */
   stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
     const view = watched.replicas[slot];
@@ -191,8 +190,8 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // Skip unchanged versions and keys that this replica does not own. Also skip writes made by other services: those
-      // go through Raft and cannot be lost.
+      // Skip unchanged versions, keys that this replica does not own, and writes by other services (which go through
+      // Raft and cannot be lost).
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -208,11 +207,11 @@ export class LostWrites {
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // Record that `version` descends from the version that its write read (`seen`). The replica's state supplies
-      // `seen`, because the history lacks it for unacknowledged writes.
+      // Record that `version` descends from `seen`, the version that its write read. Take `seen` from the replica,
+      // because the history lacks it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // A switch away from Raft applies several log entries at once, so the intermediate version `seen` may not have
-      // been recorded. Record it as a descendant of `before`, the replica's previous version.
+      // Leaving Raft applies several log entries at once, so the ancestry may lack the intermediate version `seen`.
+      // Link it to `before`, the replica's previous version.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -223,7 +222,7 @@ export class LostWrites {
     return newborn;
   }
 
-  /** Called when a fallback replica stores a hint. Returns true if this is the version's first appearance. */
+  /** Notes that a fallback replica stored `version` as a hint. Returns true if no replica held it before. */
   hinted(slot: Slot, version: VersionId, { replicas }: LiveRunState): boolean {
     const { state, protocol } = replicas[slot]!;
     if (!state || !this.ancestry.born(version)) return false;
@@ -260,7 +259,7 @@ export class LostWrites {
       const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
-      // A write held by a crashed replica is not lost yet: after a restart, a later update may be based on it.
+      // A write on a crashed replica is not lost yet: the replica may restart and an update may build on it.
       if (this.isOnCrashedReplica(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
@@ -276,7 +275,7 @@ export class LostWrites {
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // Stop at a write already known to be lost: its ancestors were visited earlier.
+      // Do not go past a write already known to be lost: its ancestors were visited earlier.
       if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
       seen.add(v);
       if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
@@ -299,8 +298,8 @@ export class LostWrites {
   }
 
   /**
-   * Updates the possibly lost writes (`suspects`) when a replica stores `version`. Ancestors of `version` are cleared,
-   * and writes that every replica has overwritten are queued for a recheck.
+   * Called when a replica stores `version`. Removes its ancestors from the possibly lost writes, and queues a recheck
+   * of those that every replica has overwritten.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -367,8 +366,7 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Find the version that replaced the lost write: the first with a later timestamp (`replaced`), or else the newest
-    // stored version.
+    // The lost write was replaced by the first version with a later timestamp or, if none, the newest one stored.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -395,14 +393,14 @@ export class LostWrites {
       );
       if (crashed) return 'crash';
     }
-    // `older` is true if the winning write finished before the lost one began. Only clock skew lets such a write win.
+    // If the winning write finished before the lost one began, only clock skew can have let it win.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if some replica forgot this write in a crash, and also acknowledged the winning write.
+    // Blame a crash if a replica that acknowledged the winning write had lost this write in a crash.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // Count a write with no recorded timestamp as beaten too. Its coordinator never stored it, because it already held
-    // a later timestamp.
+    // A write with no recorded timestamp counts as beaten too: its coordinator already held a later timestamp, and so
+    // never stored it.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

@@ -54,7 +54,7 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** Same as `missed`, but null while no service's mode allows stale reads or lost writes, to save time. */
+  /** `missed`, or null to skip the tracking while no service is in a mode with stale reads or lost writes. */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
@@ -336,14 +336,14 @@ export class Measurer implements Observer {
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // If the whole run is linearizable, so is the part since the last protocol switch, so ignore `sinceSwitch`.
+    // If the whole run is linearizable, so is the part since the last protocol switch. Ignore `sinceSwitch` then.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Use both checkers, as each can find violations that the other misses. `inAll` covers the whole run, and
-    // `underRule` only the time since the last protocol switch.
+    // Each checker can find violations that the other misses: `inAll` comes from checking the whole run, and
+    // `underRule` from checking only since the last protocol switch.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
-    // Mutating `violation` is safe, as the checker is done with it, and faster in V8 than a spread copy.
+    // Mutate `violation`: the checker no longer needs it, and in V8 this is faster than a spread copy.
     const found = Object.assign(violation, { cause });
     this.violations.push(underRule ? found : { ...found, inherited: true });
     this.series.violated(event.time);
@@ -378,7 +378,7 @@ export class Measurer implements Observer {
     return this.missed?.orderOf(a, b);
   }
 
-  /** If the replicas just converged after a heal, starts a new `epoch`, which has its own linearizability verdict. */
+  /** If the replicas just converged after a heal, starts a new period with its own linearizability verdict. */
   private turnEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;

@@ -22,11 +22,11 @@ export interface ViolationCause {
   readonly fibre?: number;
   /** The indices of the links that were cut at the time. Set if the cause is `cut` but no specific message was lost. */
   readonly cut?: readonly number[];
-  /** A replica that had the missed version, if a partition kept it from sending that version. */
+  /** A replica that had the version that the operation missed, but could not send it due to a partition. */
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
-  /** For the cause `cut`, if traffic between two hosts was blocked: the sender's and receiver's host indices. */
+  /** For the cause `cut`: the indices of the sending and receiving hosts, if their traffic was blocked. */
   readonly pair?: HostPair;
   /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
   readonly waited?: 'held' | 'paused';
@@ -87,7 +87,7 @@ export interface SecondSummary {
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
-  /** This second's request counts, by partition side and period. A new period starts whenever the partition changes. */
+  /** This second's request counts, for each partition side and each period of unchanged connectivity. */
   readonly requests: readonly (Availability & { readonly period: number; readonly side: number })[];
 }
 

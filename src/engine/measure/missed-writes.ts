@@ -75,7 +75,7 @@ export class MissedWrites {
     return this.lostWrites.list;
   }
 
-  /** All lost writes: those in `lost`, plus those rolled back with an abandoned branch of a forked log. */
+  /** The writes in `lost`, plus those rolled back when a branch of a forked log was abandoned. */
   allLost(watched: LiveRunState): readonly LostWrite[] {
     const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
     if (undone.length + this.undone.length === 0) return this.lost.items;
@@ -107,8 +107,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The Raft log has forked. Blame a rollback if the write that the reader missed was rolled back, or if the only
-    // other explanation is a bug.
+    // The Raft log has forked. Blame a rollback if the missed write was rolled back, or if nothing else but a bug
+    // explains the violation.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -154,11 +154,11 @@ export class MissedWrites {
     if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
-    // Under Raft, do not track the write yet: the version that it replaces depends on its eventual log position.
+    // Under Raft, do not track the write yet: which version it replaces is unknown until it is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // Find the replicas whose versions this write overwrites. That is the coordinator alone, if it stores the key.
-    // Otherwise, for a blind write, it is every reachable replica that stores the key.
+    // The write overwrites the coordinator's version. If the coordinator does not store the key, a blind write
+    // overwrites the versions of all reachable replicas.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);

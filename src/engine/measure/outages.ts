@@ -9,7 +9,7 @@ export interface Outage {
   readonly unanswered: readonly OperationRecord[];
 }
 
-/** An outage ends at a successful request only if at least half of all requests succeed for this long afterwards. */
+/** An outage counts as over only once at least half of the requests succeed over a window this long. */
 const RECOVERY_WINDOW: Micros = SECOND;
 
 type IsFailed = (request: OperationRecord) => boolean;
@@ -24,8 +24,8 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // A success ends an outage only if failures do not outnumber successes over the next `RECOVERY_WINDOW`. `lead` is
-  // successes minus failures.
+  // A success ends an outage only if the next `RECOVERY_WINDOW` has at least as many successes as failures (`lead` is
+  // the difference).
   let [ahead, lead] = [0, 0];
   const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {
@@ -40,8 +40,8 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
 }
 
 /**
- * Finds the longest outage within any one group of requests. A group shares a site, service, replica and kind (read or
- * write). `requests` must be in invocation order.
+ * Groups requests by site, service, replica and kind (read or write), and finds the longest outage in any group.
+ * `requests` must be in invocation order.
  */
 export function longestOutageOf(
   requests: readonly OperationRecord[],

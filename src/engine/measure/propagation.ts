@@ -1,13 +1,10 @@
-/** Records the fate of each message that carried a version, to explain violations. Clones share records copy-on-write. */
+/** Records the fate of each message that carried a version, so that violations can be explained. */
 import { ByOperation } from '../history/by-operation.ts';
 import type { LossReason, Flight, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
-/**
- * What became of a message. `arrived`: it was processed. `beaten`: it was processed, but the replica kept another
- * version.
- */
+/** What became of a message. `beaten` means that it arrived, but the replica kept another version. */
 export type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
 
 /** A message's wait at its destination, caused by a `hold` fault or a paused host. */
@@ -31,21 +28,18 @@ export interface Carrier {
   waits: Wait | null;
 }
 
-/** Tracks the messages that carry one version. Mutable; `Packed` is the compact, read-only form. */
+/** The messages that carry one version between replicas, in mutable form. See also `Packed`. */
 interface Carried {
   /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
   readonly pen: object;
   readonly carriers: Carrier[];
 }
 
-/**
- * A version's message records, packed to a tenth of the size. Used only if all the messages arrived on time. See `pack`
- * for the layout.
- */
+/** One version's message records, 10 times smaller (see `pack`). Used only if all messages arrived on time. */
 type Packed = readonly number[];
 /**
- * Flag bit: the packed record stores its message id and send time. If unset, the id is the previous record's plus one,
- * and the send time is the same.
+ * Flag bit: the packed record stores its message id and send time. If unset, it has the next id after the previous
+ * record's, and the same send time.
  */
 const HAS_ID_AND_TIME = 1;
 /**
@@ -100,7 +94,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** Of the messages that carry one version to one replica, only the first two and the latest are recorded. */
+/** Messages recorded per version and receiving replica: the first two and the latest. */
 const REPEATS = 3;
 
 export class Propagation {
@@ -208,7 +202,7 @@ function carrierOf({
   };
 }
 
-/** If `carriers` already holds `REPEATS` messages for replica `to`, drops the last one to make room. */
+/** Makes room to record another message to replica `to`: at the limit (`REPEATS`), drops the latest one. */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {

@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * Counts the acknowledged writes that each read missed, grouped by how long after a write the client reads (`afterOf`).
- * Clients with no such fixed delay are skipped.
+ * For clients that read a fixed delay (`afterOf`) after each write: the number of acknowledged writes that each read
+ * missed, grouped by delay.
  */
 export function readBack(
   records: readonly OperationRecord[],

@@ -1,6 +1,6 @@
 /**
- * Finds the acknowledged writes that were rolled back when a replicated log forked, because the surviving branch lacks
- * them. The result is recomputed each time, since another branch may still win and restore them.
+ * Finds acknowledged writes that were rolled back because the surviving branch of a forked log lacks them. Recomputed
+ * on each call, since another branch may still win.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
@@ -29,8 +29,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * Returns the rolled-back writes to `service` invoked at or after `since`: those that no `counted` replica has in
- * memory or on disk. A call from another service is reported as the client operation that caused it.
+ * Returns the writes to `service`, invoked at or after `since`, that no `counted` replica has in memory or on disk. A
+ * write by another service is reported as the client operation behind it.
  */
 export function rolledBack(
   service: Service,

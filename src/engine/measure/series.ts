@@ -133,8 +133,8 @@ export class SeriesMeter {
   }
 
   /**
-   * The partition side that an operation is counted under. This is the side of the replica that it was sent to, or the
-   * client's own side if that has no replicas.
+   * The partition side to count an operation under: that of the replica it was sent to. If the client's side has no
+   * replicas, it counts under the client's side instead.
    */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;

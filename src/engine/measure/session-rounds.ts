@@ -17,7 +17,7 @@ export class SessionRounds {
   /** The operations to check in the next batch. Held as records, not history events, to create less garbage. */
   private readonly records: OperationRecord[] = [];
 
-  /** `stamps` supplies versions' timestamps. `broken` is called for each operation that violates a guarantee. */
+  /** `broken` is called for each operation that violates a session guarantee. */
   constructor(
     checker: SessionChecker,
     stamps: Stamps | undefined,
@@ -26,7 +26,7 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // The check uses the versions' timestamps, so check the queued operations before any timestamp changes.
+    // The checker relies on the current timestamps, so check the pending batch before one changes.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

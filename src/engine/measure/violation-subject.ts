@@ -35,14 +35,13 @@ export function readerOf(
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // The blamed operation only revealed the violation. The stale reader is the one that read the older version after
-    // the newer version took effect.
+    // The stale reader is not always the blamed operation, which may only have revealed the violation.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
   }
   return { reader: history.operation(violation.blame), missed: second };
 }
 
-/** Of two conflicting versions, returns the newer one (`missed`) and the operation that read the older (`reader`). */
+/** Given two conflicting versions, returns the newer one and the operation that read the older one. */
 function subjectOfOrderConflict(
   { versions: [first, second], edges, blame }: Violation,
   history: History,
@@ -51,7 +50,7 @@ function subjectOfOrderConflict(
   const [a, b] = [history.operation(first!), history.operation(second!)];
   const wasOver = (one?: OperationRecord, other?: OperationRecord): boolean =>
     one !== undefined && other !== undefined && one.finishedIndex < other.invokedIndex;
-  // Decide whether `first` is the older version: by the writes' real time, or by timestamp if they were concurrent.
+  // Order the two versions by when they were written, or by timestamp if the writes were concurrent.
   const isOlder = wasOver(a, b) || (!wasOver(b, a) && (orderOf(first!, second!) ?? -1) < 0);
   const shown = edges.find(({ from, why }) => from === second && why === 'reads-from');
   return isOlder || !shown

@@ -15,7 +15,7 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
   return newest;
 }
 
-/** True if these replicas of one service are a majority of the key's voters (in joint consensus, of both sets). */
+/** True if `replicas` include a majority of the key's voters (of both voter sets, in joint consensus). */
 export function formsMajority(replicas: readonly ReplicaView[], key: Key): boolean {
   const voters = votersAmong(replicas, key);
   if (!voters) return false;

@@ -26,7 +26,7 @@ export interface World {
   }[];
   /** For each client, the global index of the replica that it sends requests to. */
   readonly clientSlots: readonly Slot[];
-  /** Tests whether a key is a CRDT or a ledger, which register checks skip. Null if there are no such keys. */
+  /** Tells the register checks which keys to skip: CRDTs and ledgers. Null if the scenario has none. */
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;

@@ -70,8 +70,8 @@ export class Conditions {
   }
 
   /**
-   * Returns how long a message that enters the link at time `enter` takes to cross it, including any storm or added
-   * delay. `usual` is the normal propagation time and `onTheWire` the normal transmission time.
+   * The time to cross the link for a message that enters at `enter`, including any slowdown from faults. `usual` is the
+   * normal propagation time, and `onTheWire` the normal transmission time.
    */
   crossing(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
     if (this.isPlain(fibre)) return usual + onTheWire;

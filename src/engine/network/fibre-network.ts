@@ -47,10 +47,7 @@ type Flying = readonly (Transit | undefined)[];
 
 export class FibreNetwork implements Network {
   private readonly spec: NetworkSpec;
-  /**
-   * The routing table with no links cut. If cuts leave a message no route, it follows this table and is dropped at the
-   * cut.
-   */
+  /** The routes with no link cut. A message that has no working route follows these until it is lost at a cut. */
   private readonly intact: RoutingTable;
   private readonly latencies: LinkLatencies;
   private position: Int16Array;

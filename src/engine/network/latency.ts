@@ -28,7 +28,7 @@ export interface PathSpec {
 interface Path extends PathSpec {
   /** Sum of the links' expected latencies along the shortest route between the two sites. */
   readonly distance: number;
-  /** The key for this path's random latency samples. Negative, because links use their index as the key. */
+  /** Identifies this path to the random number generator. Negative, to avoid clashing with link indices. */
   readonly entity: number;
 }
 

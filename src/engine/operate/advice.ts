@@ -1,4 +1,4 @@
-/** Recommends another mode, consistency level or strategy if re-simulating with it gives better results. */
+/** Recommends another mode, consistency level or settings preset if a rerun with it does better. */
 import { MODES } from '../protocol/modes.ts';
 import { modePreset } from '../scenario/presets.ts';
 import { STRATEGY, strategyOf } from '../scenario/strategies.ts';

@@ -12,7 +12,7 @@ export interface Alert {
   cleared: Micros | null;
   /** The monitored metric's highest value while the alert was firing. */
   peak: number;
-  /** False for a false alarm: the alert reported replicas as suspected to be down, but none of them had a fault. */
+  /** False for a false alarm: replicas were suspected to be down, but none had a fault. */
   isTrue: boolean;
 }
 

@@ -38,8 +38,8 @@ function rateOf({ clients }: Scenario, at: Micros): number {
 }
 
 /**
- * Adds traffic to the run if its request rate is below `RATE_MIN`. It adds background clients if it can, and otherwise
- * schedules requests from the clients that the user normally controls.
+ * Adds traffic if the run's request rate is below `RATE_MIN`: more background clients if possible, otherwise scripted
+ * requests from the user's clients.
  */
 function withTraffic(calm: Calm, start: Micros): Calm {
   const { run, scenario } = calm;
@@ -74,8 +74,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // Prefer adding clients. Faster clients are a fallback, valid only if the gap between requests stays longer than the
-  // deadline, because a client sends one request at a time.
+  // Raise the load by adding clients, or else by speeding them up. A client sends one request at a time, so the gap
+  // between its requests must stay longer than its deadline.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -102,8 +102,8 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
 }
 
 /**
- * Picks the minority side of a partition. The side starts at `places[0]` and grows into adjacent places, as long as it
- * contains at most half of the hosts in `peers`.
+ * Builds a minority side for a partition: `places[0]`, plus adjacent places while the side has at most half of the
+ * hosts in `peers`.
  */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
@@ -172,7 +172,7 @@ export function planBattery(given: Run): BatteryPlan {
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
   const cases: BatteryCase[] = [];
-  /** Adds a test case. `faults` is null for a test without faults, or empty to skip the test as inapplicable. */
+  /** Adds a test case, unless `faults` is an empty array. Pass null for a test that needs no faults. */
   const add = (
     test: BatteryCase['test'],
     about: readonly string[],
@@ -202,7 +202,7 @@ export function planBattery(given: Run): BatteryPlan {
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
-  // Plan load tests only if some host or service has a processing time. Without one, no load could cause a failure.
+  // Plan load tests only if a host or service has a processing time; otherwise no load causes a failure.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
     (one) => one.serviceMicros,
   );

@@ -39,8 +39,7 @@ export function calmOf(given: Run): Calm {
   const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
-  // If there are few faults, disable each with a setting. That gives a shorter share link than embedding a modified
-  // scenario.
+  // If there are few faults, disable each with a setting: the share link is shorter than with a modified scenario.
   if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));

@@ -24,8 +24,7 @@ export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
   /**
-   * The sorted times of each kind of `Mishap` (such as a lost message) in each service. Unlike `requests`, this
-   * includes mishaps to heartbeats.
+   * When each kind of `Mishap`, such as a lost message, occurred in each service, in time order. Covers heartbeats too.
    */
   private readonly times = new Map<string, Micros[]>();
 

@@ -40,8 +40,8 @@ export interface SiteImpact {
 }
 
 /**
- * A period in which the host `by` suspected that other hosts (`of`) had failed. The list is empty if `by` was a leader
- * that stepped down after losing its majority.
+ * A period in which host `by` suspected the hosts in `of` of failure. `of` is empty if `by` stepped down as leader
+ * after losing its majority.
  */
 export interface HostSuspicion {
   readonly by: string;
@@ -53,10 +53,7 @@ export interface HostSuspicion {
 
 export interface Incident {
   readonly at: Micros;
-  /**
-   * `requests` is the number of finished requests. `wrong` counts those that went badly, by being `unanswered` or
-   * `inconsistent`. `classes` breaks `wrong` down by category.
-   */
+  /** Counts of finished requests. `wrong` counts those that were `unanswered` or `inconsistent`. */
   readonly requests: number;
   readonly wrong: number;
   readonly unanswered: number;

@@ -18,7 +18,7 @@ function covers(held: HeldVersion | undefined, wanted: HeldVersion): boolean {
 
 const appliedBy = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).lastApplied;
 
-/** Returns a predicate: whether a replica has all the data that the service's running replicas have now. */
+/** Returns a function that tests whether a replica has all the data that the running replicas hold now. */
 function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
   if (running[0]!.protocol.agreesBy !== 'versions') {
     const surviving = onSurvivingBranch(running);
@@ -41,7 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** By service and replica: the earlier states of the service's data that the replica has yet to reach, oldest first. */
+  /** By service and replica: the past states that the replica has yet to catch up with, oldest first. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 

@@ -26,10 +26,7 @@ interface Message {
   readonly epoch?: number;
 }
 
-/**
- * The message kinds that reset a follower's election timer, if the message has the follower's term and epoch. Each
- * forced takeover starts a new epoch.
- */
+/** The message kinds that reset a follower's election timer, if its term and takeover epoch match the message's. */
 const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
 export class Suspicions implements Observer {
@@ -58,8 +55,8 @@ export class Suspicions implements Observer {
     else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
-    // After a forced takeover, this replica's election timer fires to complete the takeover. Forget the old leader, so
-    // that this timeout is not recorded as a suspicion.
+    // A forced takeover ends with an election timeout. Forget the old leader, so that the timeout does not count as
+    // suspecting it.
     else if (kind === 'took-over') this.followed.delete(by);
   }
 
@@ -100,8 +97,8 @@ export class Suspicions implements Observer {
   }
 
   /**
-   * Returns the start time of the real fault, possibly over by now, that justifies replica `by` in suspecting replica
-   * `of`. Null if the suspicion is false.
+   * The start time of the fault, possibly over by now, that made replica `by` suspect replica `of`. Null if the
+   * suspicion is false.
    */
   private faultOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
@@ -111,15 +108,14 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // The suspicion is also justified if the leader (`of`) is reachable but stepped down after a fault cut it off from
-    // the majority.
+    // Suspecting a reachable leader is also justified if a fault cost it its majority and it stepped down.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }
 
-  /** When faults left the leader (`by`) unable to reach a majority of the voters, or null if they have not. */
+  /** The time at which faults cut the leader `by` off from a majority of the voters, or null. */
   private majorityLostAt(by: Slot): Micros | null {
     const { protocol, state, id: self } = this.replicas()[by]!;
     const times = protocol.deciders(state!, '').groups.flatMap((voters) => {

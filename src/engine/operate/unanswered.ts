@@ -26,8 +26,8 @@ function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord
 }
 
 /**
- * Returns what replica `slot` needs for a read or write of `key` but cannot reach: a quorum or the leader. Null if
- * nothing is missing. `epoch` is the state of the network.
+ * Says whether replica `slot` lacks a quorum or the leader for a request on `key`, given the network state `epoch`.
+ * Null if it lacks neither.
  */
 function lackOf(
   { simulation, connectivity }: Watched,
@@ -51,7 +51,7 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** For an unanswered request, says which required replica, leader or quorum was down or unreachable. Null if none was. */
+/** Explains an unanswered request by an unreachable replica, leader or quorum. Null if all were reachable. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -66,8 +66,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // An adaptive policy may require a larger quorum than the mode does, so also check the quorum size given in the
-    // reply.
+    // Also check the quorum size in the reply: an adaptive policy may have raised it above the mode's.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -84,7 +83,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
 
 /** A timeout is blamed on queueing if a service's queueing delay exceeded this fraction of the client's wait. */
 const QUEUE_SHARE = 0.1;
-/** How long the effects of a lost message can last, in µs: a stalled connection, a suspected peer or an election. */
+/** How long (µs) a lost message can still do harm, e.g. by stalling a connection or causing an election. */
 const AFTER_LOSS = 2_000_000;
 
 /** Why a request went unanswered although everything that it needed was reachable. */
@@ -113,8 +112,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if `mishap`, such as a full queue, dropped messages around the time of the request. False if an election was
-  // running and a replica was unreachable, so that the election gets the blame.
+  // True if `mishap` dropped messages around the request's time. Always false during an election with a replica
+  // unreachable, as the election is then blamed.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

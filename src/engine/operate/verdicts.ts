@@ -79,7 +79,7 @@ export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'bu
 export interface ChecklistAnswer {
   readonly name: (typeof ASKED_OF_RUNS)[number];
   readonly answer: 'yes' | 'no' | 'unknown';
-  /** The test run that this answer is based on: the worst one, if several runs test the checklist item. */
+  /** The fault test that this answer is based on. If several apply, the one with the worst result. */
   readonly run: BatteryRun | null;
   /** The value measured for this checklist item. `limit` is its target. */
   readonly value: number | null;
@@ -90,7 +90,7 @@ export interface ChecklistAnswer {
 export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
   (requests - unanswered) / (requests + waiting || 1);
 
-/** Returns the lowest availability (`share`) among the sites and the run as a whole. `site` is null for the whole run. */
+/** The site with the lowest availability (`share`). `site` is null if the run's overall figure is lowest. */
 export const worstSiteOf = (incident: Incident) =>
   [
     ...incident.sites.map(({ site, requests, unanswered }) => ({

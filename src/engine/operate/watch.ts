@@ -39,7 +39,7 @@ export class Watch {
   private open: OperationId[] = [];
   private seen = 0;
 
-  /** `end` overrides the scenario's duration, as in `SimulationOptions`. */
+  /** `end` overrides the scenario's duration. */
   constructor(run: Run, end?: Micros) {
     this.simulation = createSimulation(run, {
       chronicle: false,

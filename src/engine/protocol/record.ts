@@ -51,7 +51,7 @@ export interface ProtocolSetup<Settings extends object = object> extends Levels 
   asked(): readonly ReplicaId[];
   /** How long a client waits for a reply; Infinity if the caller is not a scenario client. */
   readonly deadlineOf: (client: ClientId) => Micros;
-  /** Returns a random number in [0, 1) that is fixed for a given run, service and purpose (`what`); 0 outside a run. */
+  /** A random number in [0, 1), always the same for a given run, service and `what`. Returns 0 outside a run. */
   draw(what: string): number;
 }
 
@@ -81,8 +81,8 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes look better than they would with the real system's default: `this` means those listed in `modes`,
-   * `others` means the remaining modes, and `nobody` means none.
+   * Which modes look better because the simulator departs from this default: those in `modes` (`this`), the remaining
+   * ones (`others`), or none (`nobody`).
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real system's default. Null if none can; the default is then only documented. */
@@ -94,7 +94,7 @@ export interface UpstreamFields extends Partial<Pick<Levels, 'read' | 'write'>> 
   readonly own?: object;
 }
 
-/** A leader's pending calls to another service, and that service's breaker state. */
+/** A leader's pending calls to another service, and the state of its circuit breaker for that service. */
 export interface AwaitedCalls {
   /** Unanswered calls, each with the time of its next retry. */
   readonly calls: readonly { readonly call: OperationId; readonly nextAt: Micros }[];
@@ -112,32 +112,27 @@ export interface RunningRecord {
   /** This key's voters in the initial configuration. Used when no replica is up to report the current voters. */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
-   * Says whether each replica can read and write `key` when only the replicas in `joined` are reachable. If this
-   * function is omitted, both need a majority.
+   * Whether each replica can read and write `key` when only `joined` are reachable. By default, reads and writes need a
+   * majority.
    */
   readonly powers?: (
     setup: ProtocolSetup,
     key: Key,
     joined: readonly ReplicaId[],
   ) => readonly ReadWriteAbility[];
-  /**
-   * Upper bound on this replica's staleness. Null if too stale to serve requests; undefined if staleness is not
-   * tracked.
-   */
+  /** Upper bound on this replica's staleness. Null if it is too stale to serve; undefined if not tracked. */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
   /** For log-based protocols: true if replicas serve reads locally, which can return stale data. */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
   /** This replica's pending calls to `service`; null unless it is the leader that makes the calls. */
   readonly awaited?: (state: object, service: string, steady: Micros) => AwaitedCalls | null;
-  /** The clock drift, in µs per second, up to which guarantees hold. Absent if none depends on clocks. */
+  /** The maximum clock drift, in µs per second, that the guarantees tolerate. Absent if clocks do not matter. */
   readonly driftBound?: (setup: ProtocolSetup) => number;
 }
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /**
-   * Reconfigures a replica that already runs this protocol, keeping its state. Null if the configuration is unchanged.
-   */
+  /** The new setup for a replica that already runs this protocol and keeps its state. Null if nothing changes. */
   readonly again: Successor | null;
   /** Builds the new setup for a replica that was running another protocol. `versions` is the replica's data. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
@@ -152,18 +147,18 @@ export interface ProtocolRecord<Settings extends object = object>
   extends RunningRecord, ProtocolInfo {
   /** The modes that this protocol implements. The first is its default. */
   readonly modes: Readonly<Record<string, ModePreset>>;
-  /** Schema of the protocol's scenario settings. `check` validates them against the service at `path`. */
+  /** `settings` is the schema of the protocol's settings. `check` validates them for the service at `path`. */
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** For each engine bug fix in scenario/revisions.ts, a function that says if the fix affects this service. */
+  /** Tests whether each engine bug fix in scenario/revisions.ts affects a service, keyed by the fix's name. */
   readonly corrected?: Readonly<
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
-   * Upper bounds on the messages caused by one heartbeat and by one request, used to reject scenarios with too much
-   * traffic. By default, a heartbeat costs one message per peer and a request one round trip per replica.
+   * The most messages that one heartbeat and one request can cause, for rejecting overly busy scenarios. Defaults: one
+   * message per peer, and one round trip per replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
   /** Maximum time that the replicas need to converge without faults, measured on their own clocks. */

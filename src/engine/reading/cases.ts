@@ -11,7 +11,7 @@ import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/** Limit for a metric's breakdown: at most this many items of each kind, and this many operations per item. */
+/** Limits the list of cases behind a metric: at most this many per kind, and this many operations per case. */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -28,7 +28,7 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** The operations behind this entry of a metric's breakdown. Empty if the entry is just an account's balance. */
+  /** The operations involved in this case. Empty if the case only reports an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** For an overdraft, the account's balance before the payments that overdrew it. */
@@ -42,7 +42,7 @@ export interface CaseGroup {
   /** The number of cases in the group, including those left out of `listed`. `amount` includes them too. */
   readonly count: number;
   readonly amount: number;
-  /** The cases to list. Those that involve a user's or scripted request come first; the rest follow in time order. */
+  /** The cases to display: first those with a manual or scripted request, then the rest in time order. */
   readonly listed: readonly Case[];
 }
 
@@ -87,7 +87,7 @@ const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // A metric that refers to another simulation run has no operations to list from this run's history.
+  // A metric measured on a different run has no operations in this run's history.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations

@@ -3,10 +3,7 @@ export type ReadingValue = number | string | boolean | null;
 
 export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
-/**
- * Compares a metric with a literal or another metric. A string in `to` names a metric, unless that string is listed in
- * `OUTCOMES`.
- */
+/** Compares a metric with `to`. A string that is not in `OUTCOMES` names another metric; all else is literal. */
 export type Condition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];

@@ -22,7 +22,7 @@ export const measurementsIn = (reading: Operand): readonly Measurement[] => {
 export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
   strategy !== undefined || mode !== undefined;
 
-/** True if any of these metrics requires the simulation's `measured` option. */
+/** True if any of these metrics needs the simulation's observers, which the `measured` option turns on. */
 export const isObserved = (readings: readonly Reading[]): boolean =>
   readings
     .flatMap(measurementsIn)
@@ -34,10 +34,7 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/**
- * Returns the same run under another mode or strategy. A strategy is a named set of settings that override the run's
- * own.
- */
+/** Returns the same run under another mode or another named preset of settings (`strategy`). */
 export function otherRun(
   { strategy, mode }: OtherRun,
   { run, scenario }: Pick<Simulation, 'run' | 'scenario'>,
@@ -55,7 +52,7 @@ export function otherRun(
   };
 }
 
-/** Reruns `simulation` up to its current time, with the `mode` or `strategy` that the measurement names. */
+/** Reruns `simulation` up to its current time, in the mode or settings preset that `measurement` names. */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {

@@ -141,8 +141,8 @@ export const OBSERVED: readonly Measure[] = [
 ];
 
 /**
- * The function that computes each measure on `run`. If a metric asks for another mode or configuration, `run` is that
- * alternative and `own` is the original run.
+ * Computes each measure on `run`. For a metric about another mode or configuration, `run` simulates that alternative,
+ * and `own` is the original run.
  */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;

@@ -7,10 +7,7 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/**
- * A policy rule counts as needless if, without the policy, no request would have failed within this time after the rule
- * fired.
- */
+/** A policy rule was needless if, without the policy, no request would have failed within this time after it fired. */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;
@@ -65,7 +62,7 @@ export function countVerdicts(
   for (const { service, replica, changes } of changesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);
     const own = outagesOf(failuresAt(run, service, replica));
-    // Keep the failures that happen both without the policy (`without`) and with it (`own`).
+    // Keep the failures of the run without the policy that also occur in the run with it.
     const inBoth = without.filter((at) =>
       own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
     );

@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric: the maximum of `size(read, since)` over all reads. If the client's previous read returned v, `since`
- * is the first of its consecutive reads of v.
+ * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the first read in the client's
+ * preceding streak of reads with the same value.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

@@ -11,8 +11,8 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
 }
 
 /**
- * The value shown for a host on the map. Null if the host is down. For a key of kind `board` (a departure board), also
- * null while the replica would refuse reads.
+ * The value shown for a host on the map. Null if the host is down, or if the key is a departure board and the replica
+ * would refuse reads.
  */
 export function displayedAt(
   run: Simulation,

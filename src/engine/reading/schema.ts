@@ -168,7 +168,7 @@ export const namedReading = readingWith({
   price: optional(number(0, LIMITS.money)),
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
-/** Maps each filter field of a metric, such as `service` or `key`, to the ids that these scenarios define. */
+/** The valid ids in these scenarios for each of a metric's filter fields, such as `service` or `key`. */
 export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, readonly string[]> {
   const all = (of: (scenario: Scenario) => string[]) => [...new Set(scenarios.flatMap(of))];
   const service = all(({ services }) => Object.keys(services));

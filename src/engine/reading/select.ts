@@ -81,7 +81,7 @@ export function selectOperations(simulation: Simulation, filter: Filter): Operat
 
 export const latencyOf = (one: OperationRecord): Micros => one.finishedAt - one.invokedAt;
 
-/** Each selected key, with the selected replicas that are up and responsible for it. */
+/** Lists the keys that match `filter`, each with the matching replicas that are up and responsible for it. */
 export function keysOf({ scenario, replicas }: Simulation, filter: ReplicaFilter) {
   return Object.entries(scenario.services).flatMap(([service, { initial }], index) => {
     if (!matches(filter.service, service)) return [];

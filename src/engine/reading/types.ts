@@ -56,7 +56,7 @@ export interface Filter extends ReplicaFilter {
   readonly retried?: boolean;
 }
 
-/** The measures that take a `Filter` and nothing else. */
+/** The metrics whose only parameter is a `Filter` that selects operations. */
 export const OPERATION_MEASURES = [
   'requests',
   'ok',
@@ -126,8 +126,8 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
   /**
-   * Counts an adaptive policy's mistakes of one kind: acting needlessly, acting late, or missing an outage (`blind`).
-   * They are judged against a run under `strategy`, which has no policy.
+   * Counts an adaptive policy's mistakes: acting needlessly, late, or not at all (`blind`). The baseline is a run under
+   * the preset `strategy`, which has no policy.
    */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
@@ -160,7 +160,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** With `op: 'times'`, names a metric whose `price` replaces the last operand. */
+      /** For `times` only: the last operand stands for the named metric's `price`, which the user can edit. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

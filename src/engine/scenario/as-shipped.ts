@@ -23,7 +23,7 @@ export const UPSTREAM_DEFAULTS = Object.values(PROTOCOLS).flatMap(
   ({ originals }): readonly NamedUpstreamDefault[] => originals,
 );
 
-/** Lists the paths, relative to the service, of the settings that are given. */
+/** The paths, relative to the service, of the `read`, `write` and protocol settings that are defined. */
 const pathsOf = (
   protocol: string,
   { read, write, own = {} }: UpstreamFields,
@@ -38,7 +38,7 @@ const explicitPaths = (settings: ServiceSettings): readonly string[] =>
     pathsOf(name, { ...settings, own: protocolSettingsOf(settings, name) }),
   );
 
-/** The modes that a run needs defaults for: `mode`, and one mode of each other protocol that it might switch to. */
+/** `mode`, plus one mode of every other protocol, since a run may switch protocol midway. */
 function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>
     mode in modes ? [] : Object.keys(modes).slice(0, 1),

@@ -39,7 +39,7 @@ export interface AccountBook {
   readonly booked: ReadonlyMap<OperationId, Booked>;
   /** True if the payment `id`, which is not in the ledger yet, may still be recorded there. */
   readonly mayCome: (id: OperationId) => boolean;
-  /** The batch interval, if the payment method uses batches. */
+  /** The interval between settlement batches, if payments are settled in batches. */
   readonly every?: Micros;
   /** The clients' updates to this account, in history order. */
   readonly asked: readonly OperationRecord[];
@@ -53,7 +53,7 @@ function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['rep
   return replicas.filter((one) => (one.state ? running : surviving).includes(one));
 }
 
-/** Maps each service to its replicas and their versions of every key. Omits replicas that a takeover will roll back. */
+/** For each service, its replicas and the versions they hold. Omits the losing side of a split brain. */
 function replicasByService({ scenario, replicas }: LedgerSource) {
   return new Map(
     Object.keys(scenario.services).map((id, index) => [
@@ -120,8 +120,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // True if a payment may yet reach the ledger. Card payments and bank transfers may, because they are retried; a
-      // wallet payment may only if some replica still has it.
+      // Card payments and bank transfers are retried, so they can still arrive. A wallet payment can arrive only if
+      // some replica still has it.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

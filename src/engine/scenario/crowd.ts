@@ -1,6 +1,6 @@
 /**
- * Expands a scenario's `crowd` setting into open-loop background clients and shared wallets. Wallets are picked by
- * integer Zipf weights, so that every JavaScript engine gives the same run.
+ * Expands a scenario's `crowd` setting into open-loop background clients and shared wallets. The Zipf weights for
+ * picking wallets are integers, so all JavaScript engines give the same run.
  */
 import { power } from '../kernel/exact-math.ts';
 import type { Key } from '../model.ts';

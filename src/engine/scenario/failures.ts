@@ -5,7 +5,7 @@
 import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
-/** A data centre with at least one host. It is a region if the scenario has several regions, otherwise a site. */
+/** A data centre that has hosts: a region in a multi-region scenario, otherwise a site. */
 export interface Place {
   readonly id: string;
   readonly sites: readonly string[];
@@ -21,9 +21,7 @@ export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm';
 
 export interface GeneratedFailure {
   readonly kind: FailureKind;
-  /**
-   * Ids of the affected data centres: one that is cut off, or a pair cut off from each other. Empty for other failures.
-   */
+  /** Ids of the data centre that is cut off, or of the two cut off from each other. Otherwise empty. */
   readonly places: readonly string[];
   readonly interventions: readonly Intervention[];
 }
@@ -63,7 +61,7 @@ export function cutOff(
   ];
 }
 
-/** Blocks all traffic between two data centres' hosts. Unlike a cut link, it cannot be routed around. */
+/** Blocks all traffic between two data centres. Unlike a cut link, a block cannot be routed around. */
 export function apart(
   one: Place,
   other: Place,

@@ -87,8 +87,8 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
     refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // The stage that handles a cancellation must not call other services. A cancellation can arrive before the payment
-  // that it cancels, so the amount for such a call may be unknown.
+  // The cancellation stage must not call other services: a cancellation can overtake its payment, so the amount may be
+  // unknown.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);

@@ -18,9 +18,9 @@ export interface TrailCall
   /** The call's name in the payment's state machine (`FlowTable`). */
   readonly name: string;
   readonly amount: number;
-  /** True if the key that this call acts on holds an amount of money. */
+  /** True if the call's target key stores an amount of money. */
   readonly isMoney: boolean;
-  /** True if the payment stopped waiting for this call's reply and never undid or committed the call. */
+  /** True if the payment gave up on this call: it stopped waiting, and neither undid nor committed the call. */
   readonly isAbandoned: boolean;
   /** Time of the next retry; null if the payment is not waiting for this call's reply. */
   readonly retryAt: Micros | null;
@@ -32,7 +32,7 @@ export interface Trail {
   readonly table: FlowTable;
   readonly to: Key | undefined;
   readonly amount: number;
-  /** The last status reply that the client got, if any. `stage` is null if the service did not know the payment. */
+  /** The last status reply that the client received. `stage` is null if the service did not know the payment. */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
   /** The payment's outcome as the client learned it from a status check, after the original request had timed out. */
   readonly lateReply: string | null;
@@ -44,7 +44,7 @@ export interface Trail {
   readonly calls: readonly TrailCall[];
 }
 
-/** A pair of services: one that runs multi-step payments, and one that it calls. */
+/** The status of the calls from a service that runs multi-step payments to another service. */
 export interface Link {
   readonly caller: string;
   readonly callee: string;
@@ -64,8 +64,8 @@ export interface FlowsSeen {
    */
   readonly unfinished: readonly (number | null)[];
   /**
-   * Three lists of client ids. `requests` has one entry per request in the last second, `checks` one per status check
-   * in the last second, and `pending` one per unfinished operation.
+   * The client of each request (`requests`) and status poll (`checks`) in the last second, and of each unfinished
+   * operation (`pending`).
    */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];

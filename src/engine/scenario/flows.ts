@@ -30,10 +30,7 @@ export interface Flows {
   /** The clients that sent a status check in the last second, listed once per check. */
   readonly checking: () => readonly ClientId[];
   readonly seen: (service: string) => FlowsSeen;
-  /**
-   * Returns the payments between banks and a check that money is conserved. Null if the scenario has no interbank
-   * service.
-   */
+  /** Returns the state of interbank payments and the total money. Null without an interbank service. */
   readonly payments: () => PaymentsView | null;
 }
 

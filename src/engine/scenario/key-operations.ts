@@ -13,7 +13,7 @@ export const keyActForms = (
   key: Key,
 ): readonly ActionSpec[] => kindsOf(service)(key).acts ?? [];
 
-/** True if the key is a CRDT, to which register checks do not apply. */
+/** True if the key is a CRDT. */
 export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   kindsOf(service)(key).join !== undefined;
 

@@ -61,7 +61,7 @@ const amount = v.exactOptional(integer(0, LIMITS.money));
 
 const flowTable = v.strictObject({
   request: v.picklist(['pay', 'pay-to']),
-  // At most `STEPS` calls, because a call's index is encoded in its idempotency key.
+  // Limit the number of calls, because each call's index must fit in its idempotency key.
   calls: v.pipe(v.record(word, call), v.maxEntries(STEPS)),
   start: word,
   stages: v.pipe(v.record(word, stage), v.maxEntries(LIMITS.stages)),

@@ -27,7 +27,7 @@ export const messagesInFlight = (running: Running): readonly InFlightMessage[] =
       return { id, from, to, messageClass, serves, relayed: isRelayed(flight, running.replicas) };
     });
 
-/** Builds the `MessageName` by which an intervention identifies a message, without its `nth` index. */
+/** Describes a message so that an intervention can target it. Omits `nth`, which tells look-alikes apart. */
 export function kindOfMessage(
   { services, clients }: Pick<Scenario, 'services' | 'clients'>,
   { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,
@@ -42,7 +42,7 @@ export function kindOfMessage(
   };
 }
 
-/** Builds the `MessageName` that identifies a message. Look-alike messages in `all` are told apart by index. */
+/** Builds an identifier for a message. Adds an index (`nth`) if earlier messages in `all` look the same. */
 export function nameOfMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
   message: InFlightMessage,

@@ -1,6 +1,6 @@
 /**
- * Upgrades runs saved before engine revision 5. From that revision on, a key of kind `shares` (a total split among the
- * replicas) may not use last-write-wins.
+ * Upgrades runs saved before engine revision 5, which banned last-write-wins for keys of kind `shares` (a total split
+ * among the replicas).
  */
 import { builtIn } from './library/index.ts';
 import { STRATEGY } from './strategies.ts';
@@ -55,8 +55,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends `join` (conflict resolution) settings so that a migrated scenario behaves as before. `was` and `is` are its
- * per-key settings before and after the migration.
+ * Adds `join` (conflict resolution) settings that preserve a migrated scenario's behaviour. `was` and `is` are its key
+ * settings before and after migration.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -14,8 +14,8 @@ type Join = NonNullable<Kind['join']>;
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
 /**
- * For each CRDT key, counts the acknowledged updates that the replicas lack. `combine` decides how: by the worst
- * replica, for example, or after merging them all.
+ * For each CRDT key, counts the acknowledged updates that the replicas lack. `combine` reduces the replicas to one
+ * count, e.g. by taking the worst.
  */
 function lacking(
   simulation: RunSource,
@@ -57,7 +57,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) =
 export const missingIn = (simulation: RunSource): number =>
   sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 
-/** Counts the acknowledged CRDT updates that no replica has, so no repair can restore them. `part` limits the keys. */
+/** Counts the acknowledged CRDT updates that are lost because no replica has them. `part` selects the keys. */
 export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
   sum(
     lacking(
@@ -75,14 +75,13 @@ export const measuresIn = (
   const measures = measureKeySubset(measurer, simulation.now, part);
   const { services } = simulation.scenario;
   const kindOf = kindsOf(services[part.service]!);
-  // Two kinds of key are not checked for linearizability: CRDTs (which define `join`), and data types that deduplicate
-  // operations by storing their results (which define `told`).
+  // Linearizability is not checked for CRDTs (`join`) or for data types that deduplicate operations (`told`).
   const isUnchecked =
     (part.hasFrontServices ?? part.isBilled ?? false) &&
     Object.keys(services[part.service]!.initial).some(
       (key) => kindOf(key).join ?? kindOf(key).told,
     );
-  // True if the scenario has CRDT keys, because only then is `measures.unlike` defined.
+  // `measures.unlike` is defined only if the scenario has CRDT keys.
   const merges = measures.unlike !== undefined;
   return {
     ...measures,

@@ -29,7 +29,7 @@ function migrateVersions(
   return [...others, ...own];
 }
 
-/** Returns the function that moves a replica to a new mode at time `at`. `service` must already have the new mode. */
+/** Builds the function that switches a replica's mode at time `at`. `service` must have the new mode. */
 export type ModeSwitch = (
   parts: FullEngineParts,
   service: ResolvedService,

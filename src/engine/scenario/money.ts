@@ -38,7 +38,7 @@ export interface Posted {
   /** True if the payer's account was debited, or the amount is on hold. */
   readonly taken: boolean;
   readonly given: boolean;
-  /** `returned`: the payer's debit was refunded. `cancelled`: the payee's bank undid or refused the credit. */
+  /** `returned`: the payer was refunded. `cancelled`: the payee's bank undid or refused the credit. */
   readonly returned: boolean;
   readonly cancelled: boolean;
   /** In two-phase commit, the banks that have prepared and are waiting for the decision. */
@@ -52,7 +52,7 @@ export interface SpentCredit {
 }
 
 export interface Money {
-  /** Rupees in all accounts now. `atFirst` is the initial total. */
+  /** The total rupees in all accounts: now (`onAccounts`) and at the start of the run (`atFirst`). */
   readonly onAccounts: number;
   readonly atFirst: number;
   /** Rupees that unfinished payments have debited but not yet credited. */
@@ -86,8 +86,8 @@ function furthestReplica(
 }
 
 /**
- * Returns the leader, provided that no running replica has applied more of the log. Never falls back to a follower,
- * which might be behind a crashed replica.
+ * The leader, unless a running replica has applied more of the log. A follower is no substitute: it may be behind a
+ * crashed replica.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
@@ -103,13 +103,13 @@ function upToDateLeader(
 const counts = (take: Posting | undefined): boolean =>
   take?.fate === 'done' || take?.fate === 'held';
 
-/** True if a debit was applied and then refunded. If the refund arrived first, nothing was debited and `amount` is 0. */
+/** True if a debit was applied and then refunded. A debit cancelled before it arrived has `amount` 0. */
 const isReturned = (take: Posting | undefined): boolean =>
   take?.fate === 'undone' && take.amount !== 0;
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
-/** Builds a lookup of where debited but uncredited money is: in transit, paid to an outside party, or lost. */
+/** Tells where money that was debited but not credited is: in transit, paid to an outside party, or lost. */
 function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
   const known = new Map<OperationId, 'paidOut' | 'gone'>();
   for (const [index, service] of Object.values(services).entries()) {
@@ -119,7 +119,7 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // True if this kind of payment takes money out of the scenario, because no step credits one of its accounts.
+      // True if this kind of payment credits no account in the scenario, so that the money leaves it.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);
@@ -144,8 +144,8 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
   );
 
 /**
- * Totals the money in all banks. `bankerOf` picks the replica to read for each bank, and `callerOf` for each payment
- * service.
+ * Totals the money in all banks. `bankerOf` and `callerOf` choose which replica to read for a bank and for a payment
+ * service, respectively.
  */
 export function moneyBy(
   scenario: Scenario,

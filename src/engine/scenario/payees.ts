@@ -17,7 +17,7 @@ export function payeesIn({ services }: Scenario): PayeesNamed {
     });
 }
 
-/** Returns the scenario with all payee prefixes expanded. Clients with the same payees share one list. */
+/** Replaces each key prefix in a workload's `payees` with the matching keys. Equal lists are shared. */
 export function expandPayees(scenario: Scenario): Scenario {
   if (scenario.clients.every(({ workload }) => !workload?.payees)) return scenario;
   const named = payeesIn(scenario);

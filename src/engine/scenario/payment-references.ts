@@ -46,8 +46,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
-    // This service has a data type that must apply each change exactly once, which requires a replicated log. Reject
-    // the service if its mode does not use a log, or if the mode can be switched.
+    // Applying each change exactly once requires a replicated log, so the service's mode must use one and must not be
+    // switchable.
     if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
       return fieldConflict(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,
@@ -69,8 +69,7 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     );
     if (unknownCallee !== undefined)
       return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
-    // A card issuer must not have a rate limit (`capacity`), because a terminal would mistake throttling for a declined
-    // payment.
+    // A card issuer must have no rate limit (`capacity`): a terminal would take throttling for a decline.
     const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
       .map(bankOf)

@@ -28,7 +28,7 @@ export interface PaymentTally {
   /** The last time that a bank's reply resolved a pending payment; 0 if that never happened. */
   readonly lastKnownAt: Micros;
   /**
-   * Counts the payments that do not involve the failing `bank`, made since its first timeout. Null if no bank has timed
+   * Counts the payments between other banks since the first timeout of the failing `bank`. Null if no bank has timed
    * out.
    */
   readonly bystanders:
@@ -64,10 +64,7 @@ export interface TrackedPayment extends Pick<
   readonly way: readonly ServiceCallHop[];
   /** What the banks have recorded for this payment, such as its debit. Null while their ledgers cannot be read. */
   readonly posted: Posted | null;
-  /**
-   * When the service that coordinates the payment next retries its call to a bank. Null if it is not waiting for a
-   * bank.
-   */
+  /** When the payment's coordinator will next retry its call to a bank. Null if it is not waiting for one. */
   readonly againAt: Micros | null;
   /** When the payment's coordinator learned the outcome. Null if still unknown, or if no bank was called. */
   readonly knownAt: Micros | null;
@@ -77,7 +74,7 @@ export interface BankView {
   readonly service: string;
   /** The account whose balance the map shows for this bank. */
   readonly account: Key;
-  /** How many calls from the payment switch (the service that coordinates transfers) this bank has not answered yet. */
+  /** The number of unanswered calls to this bank from the service that coordinates payments. */
   readonly calls: number;
   /** State of the payment router's circuit breaker for this bank. Null if the router has no breaker or no leader. */
   readonly breaker: AwaitedCalls['breaker'] | null;
@@ -88,7 +85,7 @@ export interface PaymentsView {
   readonly tally: PaymentTally;
   readonly banks: readonly BankView[];
   /**
-   * The number that the map shows for each replica, or null: a bank's balance, or the payment router's count of
+   * The number shown on each replica's map label, if any: a bank's balance, or the payment coordinator's count of
    * unfinished payments.
    */
   readonly signs: readonly (number | null)[];

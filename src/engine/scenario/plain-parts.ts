@@ -58,7 +58,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** Null because the Raft-only engine has only one data type, the wallet, so no request is ever unsupported. */
+  /** Null: the Raft-only engine needs no check that a data type supports a request, as it has only wallets. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

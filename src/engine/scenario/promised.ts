@@ -32,7 +32,7 @@ interface Played {
   readonly replicas?: readonly ReplicaView[];
 }
 
-/** Every mode that a service has had so far. */
+/** Every consistency mode that the service has run in up to `now`. */
 function modesOfService({ run, scenario, now }: Played, service: string): readonly Mode[] {
   const switches = [...scenario.timeline, ...run.interventions].filter(
     (act) => act.kind === 'switch' && act.service === service && act.at <= now,
@@ -42,7 +42,7 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
   );
 }
 
-/** True if `strategy` (a preset of settings) still applies in full: no other setting or mode switch overrides it. */
+/** True if no later setting or mode switch overrides any part of the settings preset `strategy`. */
 function isInForce(played: Played, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;

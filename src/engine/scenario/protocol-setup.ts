@@ -9,7 +9,7 @@ import type { Scenario } from './types.ts';
 
 const nothingRuns = (): number => 0;
 
-/** Builds a protocol's configuration for a service. `draw` may be omitted if the configuration will only be validated. */
+/** Builds a service's protocol configuration. The random source `draw` is needed only to run it. */
 export function protocolSetup(
   service: ResolvedService,
   { sites, hosts, clients }: Pick<Scenario, 'sites' | 'hosts' | 'clients'>,

@@ -24,10 +24,7 @@ export interface LevelRequirement {
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/**
- * One replica of a key, and whether it is in the write quorum and in the read quorum. The two quorums are chosen to
- * overlap as little as possible.
- */
+/** A replica's membership in a key's read and write quorums, which are chosen to overlap the least. */
 export interface QuorumReplica {
   readonly host: string;
   readonly region: string;
@@ -70,11 +67,11 @@ export interface QuorumAnalysis {
   readonly copies: readonly QuorumReplica[];
   readonly write: LevelRequirement;
   readonly read: LevelRequirement;
-  /** The minimum overlap between a write quorum and a read quorum. Not guaranteed if a sloppy quorum uses fallbacks. */
+  /** The minimum overlap of a write quorum and a read quorum. A sloppy quorum's fallbacks can break it. */
   readonly shared: number;
   /**
-   * The number of replicas that a read and a write must have in common if both start in the same region. With LOCAL
-   * consistency levels, this can exceed `shared`, the overlap guaranteed from anywhere.
+   * The overlap guaranteed between a read and a write that start in the same region. With LOCAL consistency levels, it
+   * can exceed `shared`.
    */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */

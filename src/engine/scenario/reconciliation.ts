@@ -1,4 +1,4 @@
-/** Finds payments for which what the client was told disagrees with the accounts, and the amounts involved. */
+/** Finds payments whose reply to the client disagrees with the accounts, and by how much. */
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -31,10 +31,7 @@ export interface Conflict {
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
-  /**
-   * How many rupees this conflict adds to the gap between acknowledged payments and actual debits (excluding
-   * overdrafts).
-   */
+  /** This conflict's share, in rupees, of the gap between `Reconciliation`'s `told` and `covered` totals. */
   readonly rupees: number;
   /** For an overdraft (kind `below-zero`): the balance before the payments that caused it. */
   readonly from?: number;

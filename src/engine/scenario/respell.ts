@@ -19,7 +19,7 @@ import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
-/** By field name, a function that corrects a hand-typed id in that field to the id's declared spelling. */
+/** Maps a field name to a function that corrects the spelling of a hand-typed id in that field. */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
 
 const idsOf = (list: unknown): string[] =>
@@ -73,9 +73,7 @@ function withReferences(data: unknown, references: References, field = ''): unkn
   );
 }
 
-/**
- * Normalizes the spelling of an `act` (a datatype-specific operation), whose name and fields the schema does not list.
- */
+/** Normalizes the spelling of a datatype-specific operation (`act`), which the schema does not describe. */
 function respelledAct(act: UnknownFields, references: References): UnknownFields {
   const forms = Object.values<Kind>(KINDS).flatMap(({ acts = [] }) => acts);
   const name = matcher(forms.map((form) => form.name))(String(act['name']));

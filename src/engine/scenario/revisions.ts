@@ -84,7 +84,7 @@ const DIFFERENCES = {
    * the hint window.
    */
   'kept-notes': { since: 3, meets: corrected('kept-notes') },
-  /** Since revision 3, some modes default to blocking read repair. A service can override that default. */
+  /** Since revision 3, some modes default to blocking read repair. */
   'repair-first': {
     since: 3,
     meets: ({ services }) =>
@@ -112,7 +112,7 @@ const DIFFERENCES = {
       }),
   },
   /**
-   * Since engine revision 4, Dynamo with real-world defaults delivers hints on a timer, not as soon as their target is
+   * Since revision 4, Dynamo with real-world defaults delivers hints on a timer instead of as soon as their target is
    * back.
    */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
@@ -129,8 +129,8 @@ const DIFFERENCES = {
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
   /**
-   * Since revision 5, a request over a replica's spending or stock limit is `failed`. This includes an `add` of a
-   * negative amount.
+   * Since revision 5, a request that exceeds a replica's spending or stock limit ends as `failed`, even a negative
+   * `add`.
    */
   'limits-fail': {
     since: 5,
@@ -146,11 +146,11 @@ const DIFFERENCES = {
   },
   /** Since engine revision 5, two-phase commit tells the payer when a payment fails for insufficient funds. */
   'two-phase-funds': { since: 5, meets: hasKeys(({ kind }) => kind === 'two-phase') },
-  /** Since engine revision 5, a half-open circuit breaker admits no other request until its trial request has ended. */
+  /** Since revision 5, a half-open circuit breaker lets only one trial request through at a time. */
   'one-trial': { since: 5, meets: corrected('one-trial') },
   /**
-   * Since engine revision 5, with real-world defaults (`asShipped`), Raft follows etcd on leader stickiness, disk
-   * stalls and the request timeout.
+   * Since engine revision 5, the `asShipped` option makes Raft match etcd in leader stickiness, disk stalls and the
+   * request timeout.
    */
   'like-etcd': { since: 5, meets: corrected('like-etcd') },
   /** Since engine revision 5, with real-world defaults (`asShipped`), Dynamo stamps writes with the raw clock time. */

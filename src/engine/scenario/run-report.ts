@@ -38,8 +38,7 @@ export function domainOfRun({
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
     // A double booking is two changes based on the same version. CRDTs allow that, so check only registers.
     doubleBooking: where(isRegisterAt),
-    // Check overselling only on keys that hold their own balance (registers and CRDTs). Keys for multi-step payments
-    // and orders spend a balance that another service holds.
+    // Only registers and CRDTs can be oversold. Keys for multi-step payments and orders hold no balance of their own.
     overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
   });
 }
@@ -48,7 +47,7 @@ export interface RunSnapshot {
   readonly now: Micros;
   readonly scenario: Scenario;
   mode(service: string): Mode;
-  /** For each link, the position of its cut, or a negative number if the link is intact. */
+  /** For each link, how far along it the cut is. Negative if the link is intact. */
   readonly cuts: readonly number[];
   readonly faults: Pick<Faults, 'blocked' | 'held' | 'fibres' | 'hosts'>;
   readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];

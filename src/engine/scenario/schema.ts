@@ -320,7 +320,7 @@ export function parseScenario(data: unknown): Parsed<Scenario> {
   return parsed.ok ? (checkStrategies(parsed.value, parseChosen) ?? parsed) : parsed;
 }
 
-/** All schema errors or, if there are none, the first error of each reference check. Empty for a valid scenario. */
+/** Lists a scenario's schema errors. If there are none, lists the first error from each of the other checks. */
 export function scenarioProblems(data: unknown): readonly Problem[] {
   const { value, problems } = judgeShape(scenarioSchema, data);
   if (problems.length > 0) return problems;

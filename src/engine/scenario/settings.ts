@@ -42,7 +42,7 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** The settings that the run sets explicitly, and that therefore override the real systems' defaults (`asShipped`). */
+/** The run's explicit settings. These override the real systems' defaults that `asShipped` applies. */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];

@@ -8,7 +8,7 @@ import { protocolNamed } from './plain-parts.ts';
 import { resolveServiceInMode } from './presets.ts';
 import type { Mode, Scenario } from './types.ts';
 
-/** Assume that one election or repair needs this many disk syncs in a row, each at the `SLOW` quantile of latency. */
+/** Assume that an election or repair takes this many disk syncs, each as slow as the `SLOW` quantile. */
 const SYNCS = 4;
 const SLOW = 0.999;
 

@@ -77,7 +77,7 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   return [...members.values()].map((hosts) => ({ name: nameOf(scenario, hosts), hosts }));
 }
 
-/** Returns the sites with no host of their own where `cut` leaves a client unable to reach its host. */
+/** Returns the client-only sites where `cut` separates a client from its host. */
 export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
   const component = componentsOf(scenario, new Set(cut));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));

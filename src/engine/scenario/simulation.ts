@@ -156,7 +156,7 @@ export interface Simulation {
   keepers(service: string, key: Key): readonly string[];
   /** The voter groups for `key`, as known to the hosts in `among`. A decision needs a majority of each group. */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
-  /** Whether each host in `joined` could read and write if those hosts were cut off from all others. Null under Raft. */
+  /** Whether each host in `joined` could read and write if that group were cut off from the rest. Null for Raft. */
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
   /** The replica's internal state for display, or undefined while it is down. */
   inside(slot: number): ReplicaInspection | undefined;

@@ -4,7 +4,7 @@ import type { Intervention } from './types.ts';
 
 export type Skipped = Extract<Intervention, { kind: 'invoke' }>;
 
-/** Lists, in time order, the scripted and user requests that went unsent because their client still awaited a reply. */
+/** The scripted and user requests skipped because their client was still awaiting a reply, in time order. */
 export function skippedIn({ scenario, run, hands, now }: Simulation): readonly Skipped[] {
   const sent = new Map<string, number>();
   for (const { client, invokedAt } of hands) {

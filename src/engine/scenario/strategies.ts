@@ -34,10 +34,7 @@ export function settingsOfStrategy(
       });
 }
 
-/**
- * If the run's settings reassign a client to another service, drops the client's scripted moves to hosts that are not
- * in the new service.
- */
+/** When settings put a client in another service, drops its scripted moves to hosts outside that service. */
 export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
@@ -70,8 +67,8 @@ export function checkStrategies(
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
     /**
-     * Applies the first `count` of these settings and returns the validation problem, or null. The field `in` says
-     * whether a setting's path or its value is at fault.
+     * The validation problem, if any, after applying the first `count` settings. Its `in` field blames a setting's path
+     * or its value.
      */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
       const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
@@ -86,8 +83,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // A later setting may fix an earlier error. So skip the longest valid prefix of the list, and blame the first
-    // setting after it that produces this problem.
+    // Find the setting to blame: the first to cause this problem after the list's longest valid prefix. Errors inside
+    // that prefix were fixed by later settings.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);

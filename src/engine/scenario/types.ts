@@ -15,8 +15,8 @@ export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 export const ENGINE_REVISION = 5;
 
 /**
- * The kinds of message that can have their own latency. `copy-reply` (a replication ack) uses the latency of `answer`
- * unless it is given one.
+ * The kinds of message that can have their own latency. Replication acks (`copy-reply`) default to the latency of
+ * `answer`.
  */
 export type LatencyClass =
   | MessageClass
@@ -27,8 +27,8 @@ export type LatencyClass =
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
 /**
- * Overrides the latency between two sites, which is otherwise the sum over the links on their route. It is scaled up if
- * a cut forces a detour.
+ * Sets the latency between two sites, replacing the sum over their links. A detour around a cut increases it in
+ * proportion.
  */
 export interface PathLatency {
   from: string;
@@ -111,7 +111,7 @@ export interface ServiceSettings extends ProtocolSettings {
 
 /** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
 export interface Checks {
-  /** The delay before a pending payment's first status poll. `pause` is the delay from that poll to the second. */
+  /** The delay before the first status poll. `pause` is the delay between the first and second polls. */
   first: Micros;
   pause: Micros;
   /** The factor by which the pause between two status polls grows after each poll. */
@@ -141,14 +141,14 @@ export interface ClientSettings {
   retries?: number;
   /** Timeout after which an unanswered request is resent. If absent, only rejected requests are retried. */
   retryAfter?: Micros;
-  /** The wallet key of a named, user-driven client. */
+  /** The key (wallet) that this client uses when the user operates it by hand. */
   key?: Key;
   workload?: Workload;
   /** Makes this client read back another client's writes. Replaces `workload`. */
   follows?: Follows;
 }
 
-/** Settings for reading back each write of `client`. `after` is the delay from acknowledgement to read, in µs. */
+/** Makes a client read back each write of another `client`, `after` µs after it is acknowledged. */
 export interface Follows {
   client: string;
   after: Micros;
@@ -244,7 +244,7 @@ export interface Scenario {
   cuts: NamedCut[];
   /** Scripted faults and requests, of the same kinds as the user's interventions. */
   timeline: TimelineEntry[];
-  /** Invariants to check. Each lists the modes, or the entries of `strategies`, that guarantee it. */
+  /** Invariants to check. Each lists the modes or settings presets (`strategies`) that guarantee it. */
   invariants?: ScenarioInvariant[];
   /** Named sets of setting overrides. A run's `strategy` setting selects one, which is applied before the run's mode. */
   strategies?: Record<string, Setting[]>;
@@ -254,8 +254,8 @@ export interface Scenario {
    */
   shown?: ScenarioFocus;
   /**
-   * The case study (demos, metrics and text) that goes with this scenario. It is the name of a built-in one, an inline
-   * definition, or `{ variantOf }` with the scenario from which this one was derived.
+   * This scenario's case study (demos, metrics and text): a built-in's name, an inline definition, or `{ variantOf }`,
+   * which holds the scenario that this one was derived from.
    */
   system?: string | Record<string, unknown>;
 }
@@ -382,8 +382,8 @@ export interface Run {
   /** The mode (e.g. CP or AP) of every service whose mode can be switched. If undefined, the scenario's modes apply. */
   mode?: Mode;
   /**
-   * `--set path=value` overrides, applied in order after `mode`. Two paths are special: `strategy` picks a strategy,
-   * and `asShipped=true` fills in the defaults of etcd, Cassandra and Dynamo.
+   * Overrides (`--set path=value`), applied in order after `mode`. The special path `strategy` picks a preset, and
+   * `asShipped=true` applies the defaults of etcd, Cassandra and Dynamo.
    */
   settings: Setting[];
   seed: number;

@@ -1,4 +1,4 @@
-/** Randomized test runs for the blockchain protocols, and a reference model to check their chains. */
+/** Generates random runs of the blockchain protocols, and checks their chains against a reference model. */
 import { SECOND } from '../model.ts';
 import type { Key, Micros, OperationId } from '../model.ts';
 import type { LedgerBlock } from '../protocol/blocks.ts';
@@ -11,8 +11,8 @@ const BALANCE = 40;
 const PATIENCE = 8 * SECOND;
 
 /**
- * Converts a randomly generated scenario to use a blockchain protocol. Clients send requests less often, and each sends
- * one more after the system has recovered from its faults.
+ * Adapts a random scenario to a blockchain protocol. Clients send fewer requests, plus a final one after the system has
+ * recovered from its faults.
  */
 export function withBlocks(
   scenario: Scenario,
@@ -24,8 +24,8 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // The first client makes deposits. If a bug executes a declined payment again, the payment can then succeed and
-    // expose it.
+    // The first client makes deposits, so that a declined payment can succeed if a bug executes it again. That exposes
+    // the bug.
     const workload = {
       ...drawn,
       keys,
@@ -51,8 +51,8 @@ export function withBlocks(
 }
 
 /**
- * Makes each link lose the fraction `share` of its messages. Other faults rarely disturb voting, which is over in
- * milliseconds.
+ * Makes each link lose the fraction `share` of its messages. Voting takes only milliseconds, so other kinds of fault
+ * rarely hit it.
  */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(

@@ -122,8 +122,8 @@ function drawHosts(
 }
 
 /**
- * Randomly chooses optional Dynamo and client behaviours for a test run. Client retries and deletes are random only
- * under Dynamo; a Raft run has them only if the `Profile` asks for them.
+ * Randomly chooses optional Dynamo and client behaviours for a test run. Under Raft, clients retry or delete only if
+ * the `Profile` says so.
  */
 function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
   const dynamo = !isLogged(mode);
@@ -149,8 +149,7 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The minimum gap between a client's requests. The client's timeout is just under this gap, so the gap must leave
-  // time for a reply.
+  // The minimum gap between requests. It also caps the client's timeout, so it must leave time for a reply.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);

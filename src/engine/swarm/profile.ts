@@ -6,7 +6,7 @@ import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
-/** The relative frequency of each kind of fault in a random run. Repairs are about as frequent as their faults. */
+/** How often each kind of fault occurs in a random run, as weights. Each is repaired about as often. */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
   | 'cut'

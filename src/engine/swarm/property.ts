@@ -8,7 +8,7 @@ import type { RaftInvariants } from './raft/invariants.ts';
 export interface SwarmObservation {
   readonly simulation: Simulation;
   readonly invariants: RaftInvariants;
-  /** Names of the properties that a non-Raft protocol's observer has found violated. */
+  /** Names of the properties found violated so far, for protocols other than Raft. */
   readonly broken: ReadonlySet<string>;
 }
 

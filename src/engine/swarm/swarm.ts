@@ -78,7 +78,10 @@ export function trySeed(seed: number, profile: Profile, only?: string): SwarmFai
 
 const TRIES = 200;
 
-/** Shrinks a failing run by removing ever smaller groups of faults, as long as the run still fails at least as early. */
+/**
+ * Shrinks a failing run by removing groups of faults, large ones first. Keeps a removal only if the run still fails at
+ * least as early.
+ */
 export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   const { promise, run, kind } = failure;
   const { at: brokenAt } = locateViolation(failure);

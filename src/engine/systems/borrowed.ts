@@ -13,7 +13,7 @@ const keyGroupsOf = (service: ServiceSettings | undefined): string =>
     .toSorted()
     .join();
 
-/** True if both scenarios have a service with the same id and the same `keys` prefixes. */
+/** True if both scenarios have a service with the same id and the same key prefixes. */
 const shareService = (a: Scenario, b: Scenario): boolean =>
   Object.entries(a.services).some(
     ([id, service]) => service.keys && keyGroupsOf(service) === keyGroupsOf(b.services[id]),
@@ -52,7 +52,7 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // Let the user also select the services that the original case study lacks, showing each one's first key.
+  // Add a selectable view for each service that this scenario has and the built-in case study does not.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

@@ -52,7 +52,7 @@ export interface Carried {
   readonly record: SystemRecord;
   /** The name of the built-in case study to take the UI text from, if `record` has no text of its own. */
   readonly builtIn?: string;
-  /** The names of the case study's top-level fields that had invalid items, which were dropped. */
+  /** The case study's top-level fields from which invalid items were dropped. */
   readonly reduced: readonly string[];
 }
 
@@ -77,9 +77,9 @@ export const systemOf = (scenario: Run['scenario']): Carried | undefined =>
 
 export interface CarriedSystemReport {
   readonly carried: Carried | undefined;
-  /** The first problem that caused part or all of the case study to be dropped. */
+  /** The first validation problem that caused all or part of the case study to be dropped. */
   readonly problem: Problem | undefined;
-  /** Paths of the invalid parts that were left out of the case study. Empty if all of it was rejected. */
+  /** Paths of the invalid parts dropped from the case study. Empty if the whole case study was rejected. */
   readonly omitted: readonly string[];
 }
 

@@ -8,7 +8,7 @@ export const DEFAULT_CHOICE = 'default';
 /** A UI control that picks one of a few named sets of settings. */
 export interface Slider {
   readonly id: string;
-  /** Set if the positions are increasing amounts of one quantity, to be shown as a range input. */
+  /** Set if the steps are increasing amounts of one quantity. The control is then a range input. */
   readonly ordered?: true;
   /** The slider's positions, each with the settings that it applies. */
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
@@ -22,7 +22,7 @@ export interface ScoreboardRow {
   readonly related?: readonly string[];
 }
 
-/** A case study's UI controls. A `View` can override them while its service and key are displayed. */
+/** A case study's UI controls. Each `View` (a service and key to display) can override them. */
 interface ViewControls {
   /** The modes or settings presets that the user can pick; `default` means no preset. If absent: CP, AP and Tunable. */
   readonly choices?: readonly string[];

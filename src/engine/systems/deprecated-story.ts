@@ -98,7 +98,7 @@ const payments: Summarizer = (simulation) => {
   };
 };
 
-/** Deprecated. Maps each case study from an earlier release to a function that computes a run's summary figures. */
+/** Deprecated. Functions that compute a run's summary figures, keyed by case study. */
 export const SUMMARIZERS: Readonly<Record<string, Summarizer>> = {
   trains(simulation) {
     const value = valueIn(TRAINS.readings, simulation);

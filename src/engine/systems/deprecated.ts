@@ -31,10 +31,7 @@ export interface System extends Claimed {
   readonly picture: string;
 }
 
-/**
- * The names that earlier releases gave to runs, keyed by case study and current run name. Lists only the exceptions to
- * the usual naming pattern.
- */
+/** Maps "<case study> <run name>" to the run's name in earlier releases, where it breaks the usual pattern. */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'trains whole-wait': 'whole-cp',
   'trains whole-guess': 'whole-ap',
@@ -59,7 +56,7 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'paytm wallet-majority': 'majority',
 };
 
-/** The run's name in the output of `systems --json`. Names from earlier releases (`RELEASED_NAMES`) take precedence. */
+/** The run's name in the output of `systems --json`. Names that were already released are kept. */
 export function runName({ scenario }: record.SystemRecord, setup: record.Setup): string {
   const name = [setup.variant, setup.strategy].filter(Boolean).join('-') || 'default';
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;

@@ -51,7 +51,7 @@ function* unique(ids: readonly string[], pathOf: (index: number) => string): Fou
 
 const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
-/** The ids that a case study may refer to: those from `idsIn`, plus links, payment stages and payment calls. */
+/** Collects the ids that a case study may refer to, by kind of entity. */
 function allIds(scenarios: readonly Scenario[]): Ids {
   const flows = scenarios
     .flatMap(({ services }) => Object.values(services))
@@ -178,7 +178,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // A string in `to` names a metric. Reject outcome names such as `ok`, which would be ambiguous.
+    // `to` must name a metric here. Outcome names such as `ok` are rejected because they would be ambiguous.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);
@@ -266,8 +266,8 @@ class Checker {
   }
 
   /**
-   * Validates a wait that polls a metric. The metric must not refer to a run in another mode or with another settings
-   * preset, or every poll would simulate that run too.
+   * Validates a wait that polls a metric. Rejects a metric that is measured in another mode or settings preset, because
+   * every poll would then simulate a second run.
    */
   private poll({ reading }: Poll, path: string) {
     const problem = this.reading(reading, `${path}.reading`);
@@ -312,8 +312,7 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // Variants with `crashLeader` cannot be columns of the comparison table: each cell opens its run in the UI, which
-    // does not support that option.
+    // Each cell of the table opens its run in the UI, which does not support `crashLeader` variants.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),

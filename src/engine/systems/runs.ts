@@ -75,8 +75,8 @@ function crashLeader(
 }
 
 /**
- * The time up to which a claim (an expected metric value) can share one simulation with other claims. At that time the
- * claim is either measured or continues on its own clone of the simulation.
+ * Claims (expected results) share one simulation. Returns the time at which this claim is measured or must continue on
+ * its own clone.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -84,10 +84,7 @@ export function startOf(system: SystemRecord, claim: Claim): number {
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
-/**
- * Returns the actual value of the metric that `claim` predicts, or NaN if it has none. Does not advance the simulation
- * `begun`.
- */
+/** The measured value of the metric that `claim` predicts, or NaN if unavailable. `begun` is not advanced. */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;
@@ -107,10 +104,7 @@ const isSameSetup = (a: Setup, b: Setup): boolean =>
 export const distinct = (setups: readonly Setup[]): Setup[] =>
   setups.filter((one, at) => setups.findIndex((other) => isSameSetup(one, other)) === at);
 
-/**
- * Simulates a case study once and returns the measured value for each claim (expected result) about `setup`, by claim
- * id. Stops when the last claim is measured.
- */
+/** Simulates one `setup` of a case study and returns the value measured for each expected result, by id. */
 export function measureClaims(
   system: SystemRecord,
   setup: Setup,

@@ -12,10 +12,7 @@ export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
 export type Action =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /**
-   * These three actions replay the same interventions with another mode, preset of settings (`strategy`) or list of
-   * settings.
-   */
+  /** Replays the same interventions with another mode, settings preset (`strategy`) or list of settings. */
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
@@ -35,11 +32,11 @@ export interface TryStep {
   readonly pause?: true;
 }
 
-/** A closing sentence (`say` is its text key) for runs whose metrics meet all the conditions. */
+/** A sentence of a run's closing summary, shown if all the conditions hold. `say` is its text key. */
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
-  /** If set, the closing text goes on with the next sentence whose conditions are met. */
+  /** If set, the next `Ending` whose conditions hold is shown after this one. */
   readonly continues?: true;
 }
 
@@ -58,7 +55,7 @@ export interface Try {
 }
 
 export interface SystemStory {
-  /** Shows a fictional time of day, starting at midnight. `hour` is the simulated time per displayed hour. */
+  /** Shows a fictional clock that starts at midnight and advances one hour per `hour` of simulated time. */
   readonly clock?: { readonly hour: Micros };
   readonly tries?: readonly Try[];
   /** Closing sentences. The first whose conditions match is shown as the run's summary. */

@@ -19,7 +19,7 @@ export interface Poll {
 
 /** How a run differs from the case study's base scenario. */
 export interface Variant {
-  /** Keeps only the listed services. Of their clients, keeps only those at the listed sites. */
+  /** Keeps only the listed services, and only their clients at the listed sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
   /** Overrides of the scenario's settings. The selected preset (`strategy`) is applied on top of them. */
   readonly settings?: readonly {
@@ -37,14 +37,14 @@ export interface Variant {
   };
 }
 
-/** Selects a case study's variant and settings preset (`strategy`). An absent field changes nothing. */
+/** Selects a case study's variant and settings preset (`strategy`). Omit either to leave it unchanged. */
 export interface Setup {
   readonly variant?: string;
   readonly strategy?: string;
 }
 
 export interface Claim extends Setup {
-  /** Identifies this claim (an expected result of a case study). Also the text key of its description. */
+  /** The id of this expected result, which is also the text key of its description. */
   readonly id: string;
   readonly reading: string;
   /** When the metric is measured. Absent means at the end of the run. */
@@ -98,8 +98,8 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly readings: Readings;
   readonly claims: readonly Claim[];
   /**
-   * If set, this case study opens without its scripted events (`timeline`). The events are used only to check its
-   * expected results and to draw its gallery preview.
+   * If set, the case study opens without its scripted `timeline`, which is then used only for the gallery preview and
+   * for checking expected results.
    */
   readonly freePlay?: true;
   /** The run that is played as this case study's preview in the gallery. Absent means the unmodified scenario. */

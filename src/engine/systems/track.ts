@@ -1,6 +1,6 @@
 /**
- * Settings for a client that moves in a straight line at constant speed. It reports its position by writing the current
- * time, which determines where it is.
+ * A client that moves in a straight line at constant speed. It reports its position by writing the current time, from
+ * which the position can be computed.
  */
 export interface TrackSettings {
   readonly client: string;

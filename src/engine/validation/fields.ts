@@ -25,7 +25,7 @@ export const timerOrOff = v.pipe(
   v.check((x) => x === 0 || x >= LIMITS.timerMin, `>=${LIMITS.timerMin} µs`),
 );
 
-/** The value of a `set` intervention: a loss probability or a delay. */
+/** The value of an intervention of kind `set`: a loss probability or a delay. */
 export const shareOrTime = v.union(
   [v.pipe(v.number(), v.finite('number')), v.pipe(timeText, v.number())],
   'time',
@@ -38,8 +38,8 @@ export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
 /** An ASCII identifier, used to name services, settings presets and things that data types define. */
 export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
 /**
- * A site, host, link or client name, in any alphabet. `.` and `+` are reserved separators. Uses code point ranges
- * because JSON Schema has no Unicode letter classes. Hindi needs U+200C and U+200D.
+ * A name in any alphabet, without the separators `.` and `+`. Letters are given as code point ranges because JSON
+ * Schema has no Unicode letter classes. Hindi needs U+200C and U+200D.
  */
 const NAME = /^(?![ _-])(?!.* (?: |$))[\w \u00c0-\u1fff\u200c-\u200d\u3040-\ud7ff-]{1,40}$/;
 export const id = v.pipe(v.string(), v.regex(NAME, 'id'));

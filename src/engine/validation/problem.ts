@@ -2,7 +2,7 @@
 
 export type ProblemKind =
   | 'not-json'
-  /** The input exceeds `limit`. The parameter `of` is the unit: characters, items, nesting levels or operations. */
+  /** The input exceeds `limit`. The parameter `of` gives the unit: characters, items, nesting levels or operations. */
   | 'too-large'
   /** Timers and clients would cause more than `limit` messages per simulated second. */
   | 'too-busy'
@@ -28,10 +28,10 @@ export type ProblemKind =
   | 'contradicts';
 
 export type FieldConflictKind =
-  /** The field's value is above or below that of the field it conflicts with, e.g. a minimum above its maximum. */
+  /** The field is too high (`above`) or too low (`below`) for the other field, e.g. a minimum above its maximum. */
   | 'above'
   | 'below'
-  /** With `same`, two fields are equal but must differ. With `differ`, they differ but must be equal. */
+  /** `same`: two fields are equal but must differ. `differ`: they differ but must be equal. */
   | 'same'
   | 'differ'
   /** Two lists must have the same length. */

@@ -2,10 +2,7 @@
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
-/**
- * A valibot schema, typed so that its nested schemas can be traversed. `v.pipe` needs no case here, because a pipe has
- * the fields of its first schema.
- */
+/** A valibot schema whose nested schemas can be traversed. A `v.pipe` has the shape of its first schema. */
 export type Schema = v.GenericSchema &
   (
     | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
@@ -59,7 +56,7 @@ export function matcher<T>(choices: Iterable<T>): (text: string) => T | undefine
 /** Commas are rejected because "1,500" is ambiguous: 1.5 or 1500, depending on locale. */
 const NUMBER = /^[+-]?(\d+(\.\d+)?|\.\d+)(e[+-]?\d+)?$/;
 
-/** Rewrites `data` into the spelling that the schema accepts, where that is unambiguous. */
+/** Corrects letter case, spacing and quoted numbers in `data` to fit the schema, where unambiguous. */
 export function respelled(given: v.GenericSchema, data: unknown): unknown {
   // Only strings, and objects that may contain them, can be misspelled.
   if (data === null || (typeof data !== 'string' && typeof data !== 'object')) return data;
@@ -102,7 +99,7 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/** Renames and converts each field. If the new name is taken, the field keeps its old name and fails validation. */
+/** Renames and converts each field. If a new name is taken, the old one stays, for validation to reject. */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,
@@ -142,8 +139,7 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // Prefer a conversion that is valid. Failing that, use an invalid conversion, so that the error for "999" is "out of
-  // range" rather than "not a number".
+  // If no conversion is valid, still convert, so that "999" is reported as "out of range" rather than "not a number".
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

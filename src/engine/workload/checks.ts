@@ -1,6 +1,6 @@
 /**
- * Clients that poll, with backoff, for the outcome of a pending write. If its key has no record of the write, they
- * cancel it so that it cannot apply later. Polls may overlap and are not in the history.
+ * Clients that poll, with backoff, for the outcome of a pending write. If the service has no record of it, they cancel
+ * it so that it cannot apply later. Polls may overlap and are not in the history.
  */
 import { History } from '../history/recorder.ts';
 import type { ClientOut } from '../kernel/ports.ts';
@@ -18,9 +18,7 @@ import type {
 import { SimulatedClients } from './clients.ts';
 import type { ClientConfig } from './clients.ts';
 
-/**
- * The schedule on which a client polls for a pending payment's outcome. See the scenario type `Checks` for the fields.
- */
+/** When a client polls for a pending payment's outcome. The scenario type `Checks` documents the fields. */
 export interface CheckSchedule {
   readonly first: Micros;
   readonly pause: Micros;
@@ -33,12 +31,9 @@ export interface PollingPolicy {
   readonly checks: CheckSchedule | undefined;
   /** True if the key's value records the id of each write, so that clients can poll for a write's outcome. */
   readonly keeps: (key: Key) => boolean;
-  /** Looks up the outcome of write `id` in the key's `content`. Null if the write is unfinished or not recorded. */
+  /** The outcome of write `id`, read from the key's value. Null if the write is unfinished or not recorded. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
-  /**
-   * Returns a change that cancels write `id`, so that it cannot be applied later. Null if `content` already records
-   * that write.
-   */
+  /** A change that stops write `id` from being applied later. Null if `content` already records the write. */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
@@ -55,12 +50,12 @@ export interface Inquiry {
   readonly told: string | null;
 }
 
-/** Status polls add this offset to the client index in their operation ids, to avoid collisions with other ids. */
+/** Added to the client index in a status poll's operation id, so that it collides with no other id. */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
- * A client polls only this many of its pending writes, the newest. One reply can also settle older pending writes to
- * the same key.
+ * A client polls only its newest pending writes, up to this many. A reply can also resolve older writes to the same
+ * key.
  */
 const AT_ONCE = 4;
 
@@ -183,7 +178,7 @@ export class CheckingClients extends SimulatedClients {
       const told = policy.told(op.key, content, id, op.change);
       const nextAt = told === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // Cancel one write at a time. The reply to that cancellation calls `learn` again for the next write.
+      // Send at most one cancellation. Its reply calls `learn` again, which then sends the next.
       const change = policy.checks && policy.callOff(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);

@@ -28,17 +28,14 @@ export interface OpenOperation {
    */
   round: number;
   isInDoubt: boolean;
-  /**
-   * `attempts` counts the sends of this request in the current retry round. `refused` counts those that were definitely
-   * refused.
-   */
+  /** Times this request was sent in the current retry round, and how many of those were definitely refused. */
   attempts: number;
   refused: number;
   /** Time of the next attempt; Infinity means never. */
   againAt: Micros;
 }
 
-/** A request in the waiting room. A user's request is already in the history, so only its id is queued. */
+/** A request in the admission queue. A manual request is already in the history, so only its id is queued. */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -69,8 +66,8 @@ export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
 /**
- * The token of the timer that admits clients from the waiting room. The timer runs on client 0, so the token has a very
- * high number to avoid clashing with that client's own timers.
+ * Id of the timer that admits clients from the waiting room. It runs on client 0, so its id is set far above those of
+ * that client's own timers.
  */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 

@@ -1,6 +1,6 @@
 /**
- * Simulated clients. They send requests, wait until a deadline, retry definite failures and record the history. A retry
- * keeps its operation id unless the `retry` policy says otherwise.
+ * Simulated clients, which send requests and record the history. They retry definite failures up to a retry limit or
+ * deadline, by default under the same operation id.
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
@@ -68,8 +68,8 @@ function operationOf(manual: ManualRequest): Operation {
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 /**
- * An upper bound on attempts per retry round, used to pack the round and the attempt into one number that seeds the
- * attempt's random draws.
+ * Upper bound on attempts per retry round, so that `round * ATTEMPTS + attempt` is a unique seed for each attempt's
+ * random draws.
  */
 const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
@@ -206,8 +206,8 @@ export class SimulatedClients implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.round];
     if (pause === undefined) {
-      // No retries are left or needed. If an earlier attempt may have taken effect (`isInDoubt`), report a timeout even
-      // when the last attempt was refused, because the overall outcome is unknown.
+      // This was the last attempt. Even if it was refused, report a timeout (outcome unknown) if an earlier attempt may
+      // have taken effect.
       return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.round++ === 0) this.firstTries.set(open.id, open.id);
@@ -250,8 +250,7 @@ export class SimulatedClients implements ClientPort {
   private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // This client and the writer that it follows are the same user at different sites, so it inherits the writer's
-    // session state.
+    // Inherit the writer's session state: the two clients stand for one user at different sites.
     if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
@@ -282,8 +281,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Sends a workload request, via the admission queue if there is one. With no queue, a busy client abandons its
-   * pending request, unless it has a `retry` policy: then it skips the new one.
+   * Sends a workload request, via the admission queue if there is one. Without a queue, a busy client abandons its
+   * pending request, or skips the new one if it has a `retry` policy.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {
@@ -328,7 +327,7 @@ export class SimulatedClients implements ClientPort {
     Object.assign(this.state(client), { slot, replica, place });
   }
 
-  /** On a mode switch, pending reads fail and pending writes become unknown, so no operation spans two protocols. */
+  /** At a mode switch, pending reads fail and pending writes end as `unknown`, so none spans two protocols. */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
     this.states.forEach((state, client) => {
       const { open, slot } = state;

@@ -17,7 +17,7 @@ export interface OpenLoop {
   readonly payMax: number;
   /** If true, writes overwrite the balance with the drawn amount instead of paying from it. */
   readonly blind?: boolean;
-  /** If true, each blind write (see `blind`) stores the current time in milliseconds as its value. */
+  /** If true, each `blind` write stores the current time in milliseconds as its value. */
   readonly writesTime?: boolean;
   /** The fraction (0 to 1) of blind writes (those without a prior read) that delete the key instead of setting it. */
   readonly removeShare?: number;

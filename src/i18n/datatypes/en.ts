@@ -22,7 +22,7 @@ export interface ValueNounsEn extends ValueNouns {
   readonly crowd: string;
   /** The most common kind of change (pay, add or write) for this kind of value. */
   readonly usual: keyof ByChange<unknown>;
-  /** Describes the request that the UI suggests the user try. */
+  /** The verb for a typical request, e.g. "Pay". Used in prompts to the user. */
   readonly tryIt: string;
   /** The value after a change, e.g. "₹200 left" or "now 4 minutes". */
   readonly left: (n: number) => string;

@@ -1,6 +1,6 @@
 /** Vocabulary for each kind of stored value, so that one sentence per language serves all data types. */
 
-/** The kind of value that a key stores: what its number counts, or its data type. */
+/** What a key stores: a quantity such as rupees or likes, or a structure such as a list. */
 export type ValueKind =
   | 'rupees'
   | 'minutes'

@@ -20,10 +20,7 @@ export interface QuorumShare {
   readonly where: Where;
 }
 
-/**
- * Formats a replica count together with where the replicas must be, e.g. "2 in its own region". If `each` is given,
- * `copies` is a count per region instead of a total.
- */
+/** Says where replicas must be, e.g. "2 in its own region". With `each`, the count `copies` is per region. */
 export function ofCopies(copies: string, where: Where, each?: 'each'): string {
   if (where === 'anywhere') return copies;
   if (where === 'own-region') return `${copies} in its own region`;

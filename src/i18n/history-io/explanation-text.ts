@@ -22,7 +22,7 @@ interface Because {
    * value written by `to`.
    */
   readonly reader?: number;
-  /** The write whose value `from` read and `to` overwrote. Set only if `why` is `overwrite` and there is no `reader`. */
+  /** The write that `from` read and `to` overwrote. Set only for an `overwrite` that has no `reader`. */
   readonly replaced?: number;
 }
 
@@ -33,7 +33,7 @@ export interface ExplanationLike {
     readonly after: readonly Because[];
     readonly before: readonly Because[];
   } | null;
-  /** The kind of anomaly, if a read is impossible in every order. */
+  /** The kind of anomaly, if a read returned something that no ordering of the operations can explain. */
   readonly flaw: keyof RecordMessages['explanation']['flaws'] | null;
   /** Index of the operation with the invalid result. `fine` lists the results that would have been valid. */
   readonly blame: number;

@@ -11,7 +11,7 @@ export interface RecordProblemLike {
 export function recordProblemText(words: RecordMessages, problem: RecordProblemLike): string {
   const { kind, line, event, parameters } = problem;
   const params = asTexts(parameters);
-  // `since` is another position in the file, in the same unit (line or event) as the problem's own.
+  // Some messages cite a second position in the file, `since`: a line number or an event number.
   const since = String(parameters['since']);
   params['since'] = event === null ? words.line({ line: since }) : words.event({ event: since });
   const expected = params['expected'] ?? '';

@@ -79,7 +79,7 @@ export const en = {
   /** Formats a 95% confidence interval. */
   between: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
   atLeast: (p: { from: string }) => `${p.from} or more`,
-  /** Says that `n` of `of` results match the paper. `open` counts those that need more runs before they can be judged. */
+  /** `n` results match the paper, out of a total `of`. `open` results need more runs to be judged. */
   fit: (p: { n: number; of: number; open: number }) =>
     p.n === p.of
       ? `All ${count(p.of)} numbers fit the paper’s.`

@@ -134,7 +134,7 @@ const written = (it: ValueNounsEn) => ({
   parts: { misled: 'fits nowhere', origin: 'not at fault' },
   roles: { clash: 'Clashes with the other', origin: 'Not at fault: it only stands before them' },
   since: (p: { at: number }) => `certain from here, ${exactMoment(p.at)}`,
-  /** In the diagram of an imported history, labels the event from which a violation is certain. */
+  /** Diagram label for the first event of an imported history at which the violation is certain. */
   sinceEvent: (p: { event: string }) => `certain since event ${p.event}`,
   process: (p: { id: string }) => `Process ${p.id}`,
   session: (p: { id: string }) => `Session ${p.id}`,
@@ -164,7 +164,7 @@ const written = (it: ValueNounsEn) => ({
     /** The replication message was dropped on a cut link. */
     died: (p: MissedWriteParams & { fibre: string; place: string }) =>
       `The message about ${it.whose(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
-    /** The text for when no replication message was sent, because the partition had already been detected. */
+    /** No replication message was sent, because the partition had already been detected. */
     unsent: (p: MissedWriteParams & { fibres: readonly string[]; holder: string; place: string }) =>
       `${cablesCut(p.fibres)}, causing a network partition: ${p.holder} could not replicate ${it.whose(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Traffic from one host to another was blocked, but no link was cut. */
@@ -186,7 +186,7 @@ const written = (it: ValueNounsEn) => ({
       `A replica was paused, so the one in ${p.place} answered ${p.reader} without knowing of ${it.whose(p)}.`,
     skew: (p: MissedWriteParams & { place: string }) =>
       `Clock skew: under last write wins, a value with a later timestamp replaced ${it.whose(p)}, so ${p.place} did not tell ${p.reader} of it.`,
-    /** Raft only: a lease read depends on bounded clock drift. */
+    /** Explains a stale read under a Raft leader lease, caused by too much clock drift. */
     lease: (p: MissedWriteParams & { place: string }) =>
       `Clock drift exceeded what the leader lease allows: ${p.place} believed that it was still leader, and answered ${p.reader} without ${it.whose(p)}.`,
     loss: (p: MissedWriteParams & { place: string }) =>
@@ -216,7 +216,7 @@ const written = (it: ValueNounsEn) => ({
       `The message about ${it.whose(p)} was still on its way to ${p.place}.`,
     unsent: (p: MissedWriteParams & { place: string }) =>
       `${p.place} had not heard of ${it.whose(p)}.`,
-    /** Shown just before a violation, while the user is viewing the past. */
+    /** Shown when the user has rewound to just before a violation. */
     next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },
   backTo: (p: { at: number }) => `Back to ${exactMoment(p.at)}`,

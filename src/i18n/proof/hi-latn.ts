@@ -6,8 +6,8 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 /**
- * Names an operation in Hinglish, e.g. "Asha ka payment". Grammar requires `of` to be `ke` instead of `ka` when the
- * name is followed by "ke", "ko" or "ne".
+ * Names an operation in Hinglish, e.g. "Asha ka payment". `of` is the possessive particle: pass `ke` if "ke", "ko" or
+ * "ne" follows the name.
  */
 function named({ who, f, amount, at }: OperationLabel, of: 'ka' | 'ke', it: ValueNounsHi): string {
   const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;

@@ -108,7 +108,7 @@ const written = (it: ValueNounsEn) => ({
     compare: 'Compare the modes',
     own: 'Make my own copy',
     whole: 'Open the whole page',
-    /** Label of the link that explains the real systems' default settings, shown when a run uses them. */
+    /** Shown if a run uses the real systems' default settings. Links to an explanation of them. */
     asShipped: 'As shipped: the originals’ numbers',
     refused:
       'Whoever shared this lets you play and compare it. Press “Make my own copy” to change it.',

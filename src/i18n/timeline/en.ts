@@ -129,7 +129,7 @@ const written = (it: ValueNounsEn) => ({
     end: 'End comparison',
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
-    /** When two timeline branches are compared, labels a replica with its value in the other branch, if different. */
+    /** Labels a replica with its value in the timeline branch being compared, if that value differs. */
     copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
     copyNone: 'there nothing',
   },

@@ -2,7 +2,7 @@ import { count, duration, plural } from '../format.ts';
 import { inWords, ofCopies } from '../grammar/en.ts';
 import type { Can, Where } from '../grammar/en.ts';
 
-/** The wording for how many replicas the read and write quorums share: all, an exact number, or at least a number. */
+/** How to word the overlap of the read and write quorums: all replicas, exactly n, or at least n. */
 export type Extent = 'every' | 'just' | 'atLeast';
 
 export const en = {

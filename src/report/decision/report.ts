@@ -21,12 +21,12 @@ import type { WordedNote, MeasuredGrid } from './text.ts';
 export interface ReportExtras {
   readonly language: Language;
   readonly warnings: readonly WordedNote[];
-  /** The comparison's inputs (a `Decision`), encoded as the value of a URL query parameter. */
+  /** The inputs of the consistency level comparison, encoded for a URL query parameter. */
   readonly encoded: string;
   readonly load: LoadPoints | null;
 }
 
-/** The results table, with failure cases as rows because there may be many, and levels as columns. */
+/** The results table: a column per consistency level, and a row per failure case, as there may be many. */
 function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
   const rows = plan.columns.map((column, i) => [
     columnName(text, plan.decision, column),
@@ -135,7 +135,7 @@ export function decisionReport(
     language: extras.language,
     title: says.title,
     subtitle: subtitleOf(text, decision),
-    // No forced page break between the sections, because the table's length depends on the number of data centres.
+    // Do not force a page break here: the table's length varies with the number of data centres.
     pages: [[el('div.dense', first, second)]],
     footer: says.footer,
   };

@@ -69,7 +69,7 @@ export const hoursText = (text: DecideMessages, hours: number): string =>
     hours: hours < 100 ? String(Number(hours.toFixed(hours < 10 ? 2 : 1))) : count(hours),
   });
 
-/** The least availability at which a city counts as served. */
+/** The minimum availability at which a city counts as served. */
 const SERVED = 0.5;
 
 export function toneOf({ availability }: CellSummary): 'good' | 'fair' | 'bad' {
@@ -82,8 +82,8 @@ const writeP99Text = (text: DecideMessages, { decision }: GridPlan, ms: number |
   ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms);
 
 /**
- * The three texts of a result cell: availability, p99 write latency and lost writes. If some city is not served, the
- * second text gives the number of cities served instead of the latency.
+ * A result cell's texts: availability, p99 write latency (or the count of served cities if some are unserved), and lost
+ * writes.
  */
 export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
   const shares = cell.sites.flatMap(({ availability }) => availability ?? []);

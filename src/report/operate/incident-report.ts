@@ -147,8 +147,8 @@ export interface IncidentFacts {
   /** The run's share link; null if the run is too large for one. */
   readonly link: string | null;
   /**
-   * Suggested setting changes, found by rerunning the incident with other settings (`reruns` times). `before` is the
-   * incident under the original settings. Null if there is no advice.
+   * Suggested setting changes, or null. They come from `reruns` simulations with other settings; `before` is the
+   * incident with the original ones.
    */
   readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
 }

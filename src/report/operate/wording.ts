@@ -102,7 +102,7 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // Always report a broken guarantee. Report any other violated invariant only if no reply was inconsistent, to avoid
+  // Always name a violated invariant that was guaranteed. Name any other only if no reply was inconsistent, to avoid
   // reporting the same harm twice.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {

@@ -1,13 +1,13 @@
 /**
- * The state stored in a browser history entry. An overlay's entry has the same `visit` number as the page under it.
- * Entries that show the same simulation run have the same `run` number, so moving between them does not reload it.
+ * The state of a browser history entry. `visit` is shared by a page and its overlays. `run` is shared by entries that
+ * show the same run, so that Back and Forward need not reload it.
  */
 interface Entry {
   readonly visit?: number;
   readonly run?: number;
   /** True if the guided intro, which has no URL of its own, was playing at this entry. */
   readonly opening?: boolean;
-  /** How many of the open overlays (e.g. presenter view) stay open when the user goes to another page. */
+  /** The number of open overlays, such as presenter view, that stay open across page navigation. */
   readonly lasting?: number;
 }
 
@@ -23,8 +23,8 @@ function nextNumber(): number {
 }
 
 /**
- * Call after navigation. Returns 'link' for a new history entry, or else what differs from the entry just left.
- * 'opening' means that the user returned to the guided intro.
+ * Call after browser navigation. Returns 'link' if the history entry is new, 'opening' on a return to the guided intro,
+ * and otherwise what changed: the run, the page or nothing.
  */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;

@@ -341,7 +341,7 @@ class Application implements App {
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // While the guided intro is rewound to show a violation, Play first returns to where playback had reached.
+        // If the guided intro was rewound to show a violation, Play jumps back to the position before the rewind.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },
@@ -357,7 +357,7 @@ class Application implements App {
       proceed: () => this.proceed(),
       skipOpening: () => this.freePlay(),
       startOpening: () => this.startOpening(this.reducedMotion),
-      // Restarts the guided intro with reduced motion turned on, which makes it advance one step at a time.
+      // Restarts the guided intro in reduced-motion mode, where it advances one step at a time.
       learnOpening: () => this.startOpening(true),
       anotherSeed: () => this.replays.anotherSeed(),
       openPanel: (panel, operations) => {

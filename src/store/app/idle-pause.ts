@@ -32,7 +32,7 @@ export class IdlePause {
       (...all: unknown[]) => {
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // A share link says whether to play, so opening one ends the idle pause without resuming playback.
+        // Opening a share link ends the idle pause, but the link itself decides whether playback resumes.
         if (name === 'openLink') this.paused = false;
         return act(...all);
       },

@@ -73,7 +73,7 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // After a repair at an earlier point on the timeline, resume playback so that the replicas can reconnect.
+    // If the user rewound and then made a repair, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -107,7 +107,7 @@ export class InterventionController {
     if (this.parts.director.playing) return;
 
     if (!this.mayActNow(() => this.intervene(intervention))) return;
-    // Clear the share link banner and the old notice. That notice's Undo would now undo the wrong intervention.
+    // Clear the share link banner, and the previous notice, whose Undo would now undo the wrong intervention.
     this.patch({ notice: null, sent: null });
     if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
   };
@@ -157,7 +157,7 @@ export class InterventionController {
     if (this.parts.session.repairAll()) this.pending = this.pendingOf(null);
   };
 
-  /** False if the run is over or the worker is busy. If it is busy, `retry` is queued. */
+  /** True if the user may act now: the run is not over and the worker is free. If it is busy, queues `retry`. */
   private mayActNow(retry: () => void): boolean {
     const { session, replays } = this.parts;
     if (session.over) session.sayFinished();

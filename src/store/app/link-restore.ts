@@ -43,7 +43,7 @@ export class LinkRestore {
     this.store.setState({ sent: this.pending?.run ?? null });
   }
 
-  /** Applies the browser's language, or else the share link's. `languages` is empty when the app is embedded. */
+  /** Uses the browser's language, or else the share link's. An embedded app ignores the browser's. */
   applyLanguage(languages: readonly string[]): void {
     const language = preferredLanguage(languages) ?? this.pending?.link.language;
     if (language) this.store.setState({ language });
@@ -72,8 +72,7 @@ export class LinkRestore {
     const { link, run } = pending;
     this.pending = null;
     const state = store.getState();
-    // Compare the replay with what the share link's sender saw, unless the user has moved the playhead or changed the
-    // run.
+    // Compare the replay with the sender's result only if the run and playhead still match the share link.
     const sent = state.run === run && session.playhead === link.playhead;
     const notice = sent && this.features()?.replayNotice(link, state);
     if (notice) session.say(notice);

@@ -15,8 +15,8 @@ const carriedFrom = (state: State): Partial<Run> => ({
 });
 
 /**
- * Returns a function that opens the playground (free play). Call that function only after the URL encoder has loaded,
- * so that the current run can be saved in the browser history.
+ * Returns a function that opens the playground. The share link encoder must load before that function is called, so
+ * that the current run can be saved in the browser history.
  */
 export function playgroundOpener(
   { store, actions }: Pick<App, 'store' | 'actions'>,
@@ -26,7 +26,7 @@ export function playgroundOpener(
   const panelAtPress = store.getState().panel;
   return () => {
     const state = store.getState();
-    // A read-only shared run cannot serve as the playground (free-play map), so open a new one.
+    // A read-only shared run does not allow free play, so a new run must be opened.
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));

@@ -30,10 +30,7 @@ const MOST_CHANGES = 200;
 
 export class Replays {
   private readonly ports: ReplayPorts;
-  /**
-   * Queued changes to the run, such as a new mode, oldest first. They wait until the worker has applied the pending
-   * intervention.
-   */
+  /** Changes to the run, such as a new mode, waiting for the worker to apply an intervention. Oldest first. */
   private waiting: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
   private runs = 0;
@@ -116,7 +113,7 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // Save now only if the run is still loading. For a prefetched run, saving would delay the first paint.
+    // Autosave now only if the run is still loading. If it is ready, saving would delay its first paint.
     if (this.busy) this.ports.save();
   }
 
@@ -148,8 +145,8 @@ export class Replays {
   }
 
   /**
-   * Applies changed settings to the run, once the worker has answered any pending intervention. Interrupts any replay
-   * in progress, so that rapid changes stay responsive.
+   * Replays the run with changed settings, after any pending user action completes. Interrupts a replay in progress, so
+   * that rapid changes stay responsive.
    */
   tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;

@@ -5,7 +5,7 @@ import type { State } from '../state/state.ts';
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
   /**
-   * The number of skipped requests reported to the user so far. Null if reporting is off. It is on only for runs opened
+   * How many skipped requests the user has been told about. Null turns reporting off; it is on only for runs opened
    * from a file or share link.
    */
   private reported: number | null = null;

@@ -20,10 +20,10 @@ const NOTHING: TimelineResults = {
 };
 
 const BETWEEN_MARKS: Micros = 1_000_000;
-/** Simulated µs between updates of the comparison with an alternative run during playback. Less in slow motion. */
+/** Simulated µs between updates of the run comparison during playback. Slow motion shortens it. */
 const WHILE_PLAYING: Micros = 500_000;
 
-/** Requests that must wait for an in-flight intervention, because they depend on its result. */
+/** Timeline requests that must wait until the worker has applied a pending intervention. */
 const WAITS_FOR_INTERVENTION: ReadonlySet<TimelineRequest['kind']> = new Set([
   'step',
   'open',
@@ -45,8 +45,8 @@ export class TimeMachine {
   /** Id of the latest request to step to another event. Replies to earlier requests are ignored. */
   private asked = 0;
   /**
-   * The current request for the timeline's event counts. `marked` is the time up to which events have been counted, or
-   * Infinity while a reply is pending.
+   * The latest request for the timeline's event counts. Events are counted up to the time `marked`, which is Infinity
+   * while the reply is pending.
    */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
@@ -201,7 +201,7 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // If the user has just intervened, cancel pending steps, so that the intervention applies at the displayed time.
+    // If the user has just intervened, cancel pending steps so that the intervention applies at the displayed time.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);

@@ -16,7 +16,7 @@ function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
   const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
-  // If the URL already has a value for `page` (e.g. `glossary=quorum`), keep it. Otherwise use the bare parameter name.
+  // Keep the page's query parameter as it is if it already has a value, such as `glossary=quorum`.
   const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
@@ -34,16 +34,16 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     turn: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
-      // Add a history entry only if Back can restore this run: it is the guided intro, or it fits in the URL. The
-      // fragment is empty if the run is too large.
+      // Add a history entry only if Back can restore this run: it is the guided intro, or it is small enough to be in
+      // the URL fragment.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },
   };
 }
 
 /**
- * Syncs the open full-page panel and the current run with browser history. `ready` runs its callback once the app can
- * open share links.
+ * Keeps browser history in sync with the current run and the open full-page panel. `ready` defers a callback until the
+ * app can open share links.
  */
 export function followHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
@@ -65,7 +65,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
     // Show the shared-run banner only if the user opened a share link, not after Back or Forward.
     if (!isFollowed) actions.playSent(false);
   };
-  // Use `popstate`: it fires at once, even when a link is followed, so autosave cannot overwrite the new URL first.
+  // `popstate` fires as soon as the URL changes, even via a hyperlink, so autosave cannot overwrite it first.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
     // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.

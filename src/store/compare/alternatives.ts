@@ -19,10 +19,7 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
-/**
- * The displayed service. Null if `run` is invalid, or if its timeline switches that service's mode or transfers its
- * leadership.
- */
+/** The displayed service, or null if `run` is invalid or cannot be replayed in another mode. */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;

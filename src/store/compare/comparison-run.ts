@@ -214,14 +214,14 @@ export class ComparisonRun implements App {
   }
 
   /**
-   * Updates this compared run's store from its worker and from the main store. A newly loaded run's results are
-   * withheld until its first frame arrives.
+   * Updates this comparison run's store with its worker's results and the main store's state. After a run is loaded,
+   * its results appear only with its first frame.
    */
   publish(held: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // True unless the user has rewound and playback has not yet returned to the time they left.
+    // False while the user has rewound and playback has not yet caught up.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

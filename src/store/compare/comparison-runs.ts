@@ -84,7 +84,7 @@ export class ComparisonRuns {
     for (const compared of this.compared) compared.tick(elapsedMs);
   }
 
-  /** The side-by-side runs in which this client still awaits a reply, as space-separated 1-based numbers. */
+  /** The 1-based numbers of the side-by-side runs in which this client awaits a reply, e.g. "1 3". */
   waits(client: string): string {
     if (this.compared.length === 0) return '';
     const isOpen = ({ store }: App): boolean =>
@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tries an intervention on the compared runs after it had no effect on the main run. If it affects one, applies it to
-   * all runs; if not, calls `otherwise`. Returns false if nothing was tried.
+   * Offers the compared runs an intervention that had no effect on the main run. If it affects any of them, all runs
+   * get it; if not, `otherwise` is called. Returns false if it was not offered.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

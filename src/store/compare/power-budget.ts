@@ -15,15 +15,15 @@ interface Battery {
 
 /** The battery level that counts as low: the default threshold of Chrome's Energy Saver. */
 const LOW_BATTERY = 0.2;
-/** Frames slower than this mean that the device is overloaded. Between 60 fps (17 ms) and 30 fps (33 ms). */
+/** Frames slower than this mean that the device is overloaded. It is midway between 17 ms (60 fps) and 33 ms (30 fps). */
 const SLOW_FRAME_MS = 25;
 /** Weight of each frame in the moving average of frame time. */
 const WEIGHT = 0.1;
 /** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * Requirements for simulating one or two extra modes in the background: the minimum CPU cores under `light` or `heavy`
- * traffic, and the maximum `operations` in the history (1 KB each).
+ * Requirements for simulating one or two extra modes in the background. `light` and `heavy` are the minimum CPU cores
+ * for each traffic level; `operations` is the maximum history length (1 KB per operation).
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },

@@ -16,14 +16,11 @@ import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
-/**
- * Simulate other modes in advance only if replaying the run takes at least this long. The exception is the mode that
- * the dashboard plots for comparison.
- */
+/** Prefetch other modes only if a replay takes at least this long. The dashboard's comparison mode is exempt. */
 const WORTH_MS = 200;
 /** Roughly how many operations to send to the main thread at a time. More would delay a frame. */
 const PART_OPERATIONS = 2500;
-/** Animation frames reserved for painting after switching to a prefetched run: one to draw, one to rasterize. */
+/** Frames to leave free for painting after a switch to a prefetched run: one to draw, one to rasterize. */
 const PAINT_FRAMES = 2;
 /** The delay before trying again to prefetch a run, after the code that it needs failed to download. */
 const RETRY_MS = 10_000;
@@ -40,8 +37,8 @@ const isDrawn = (state: State): boolean =>
   state.showOtherMode && state.lesson === null && isOneRun(state);
 
 /**
- * True if the user might change the consistency mode, so that prefetching other modes is worthwhile. In an app embedded
- * in another page, this is assumed only once the user has changed the run.
+ * True if the user is likely to change the consistency mode, so that prefetching other modes pays off. When the app is
+ * embedded in another page, the user must first have changed the run.
  */
 const mayChoose = (state: State): boolean =>
   state.lock === 'none' && (!state.embedded || state.changes.done.length > 0) && isOneRun(state);
@@ -69,7 +66,7 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.prefetched = (checkpoint) => this.swap(checkpoint);
-    // The charts also show another mode's metrics. Refresh those on every store change, to avoid an extra render.
+    // Publish the other mode's metrics along with each store change, so that the charts render only once.
     store.subscribe(() => this.publish());
   }
 
@@ -164,17 +161,14 @@ export class ModePrefetcher {
     if (otherMode?.metrics !== state.otherMode?.metrics) this.store.setState({ otherMode });
   }
 
-  /**
-   * Picks the prefetched run whose worker should load `checkpoint` and take over the display. Returns undefined if none
-   * is suitable.
-   */
+  /** Picks the background worker, if any is suitable, that should load `checkpoint` and take over the display. */
   private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // The new run was not prefetched. If the old run (`left`) is still needed for comparison, load the new one in a
-    // background worker, so that the old one need not be simulated again.
+    // The new run was not prefetched. If the old run (`left`) is still needed for comparison, load the new one in
+    // another worker, to avoid simulating the old one again.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -189,8 +183,8 @@ export class ModePrefetcher {
     if (!host) return false;
     const { client } = host;
     const { watching, focus } = shown;
-    // Show the prefetched frame at once only if it is for the key being viewed. The event log and the inspector must
-    // also be closed, since the frame has no data for them.
+    // Show the prefetched frame at once only if it has all that is on screen: it is for the viewed key, and the event
+    // log and inspector are closed.
     const isComplete = !watching.feed && !watching.inside && focus === client.focus;
     const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);

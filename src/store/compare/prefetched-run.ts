@@ -10,10 +10,7 @@ import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
-/**
- * How often a prefetched run is updated during playback, in real time. Slightly longer than the 200 ms between the
- * worker's run summaries.
- */
+/** Real time between a prefetched run's updates in playback: just over the worker's 200 ms summary interval. */
 const FOLLOW_MS = 215;
 
 type Shown = Scenario['shown'] | null;
@@ -22,7 +19,7 @@ export class PrefetchedRun {
   client: EngineClient;
   /** `died`: the worker died and was restarted. Any other non-null value means the run failed. */
   trouble: 'died' | RunFailure | null = null;
-  /** The run being prefetched. Null before `follow` is called, and just after swapping workers with the displayed run. */
+  /** The run being prefetched. Null before `follow`, and after a worker swap with the displayed run. */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
   private picture: Partial<PrefetchedSnapshot> = {};
@@ -71,10 +68,7 @@ export class PrefetchedRun {
     return checkpoint !== null && isSameExceptInterventions(checkpoint.run, run);
   }
 
-  /**
-   * Makes the background worker simulate `run` instead, reusing the part that it shares with the previous run. Pending
-   * replies about the previous run are discarded.
-   */
+  /** Starts prefetching `run`, reusing what it shares with the previous run and dropping that run's replies. */
   follow(run: Run, shown: Shown): void {
     const { client } = this;
     if (run === this.target && shown === client.focus) return;
@@ -124,7 +118,7 @@ export class PrefetchedRun {
       : null;
   }
 
-  /** Takes over the worker (`client`) and latest summary of the run that is leaving the screen. */
+  /** Takes over the worker (`client`) and latest summary of the run that was displayed until now. */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
     client.listener = this.listener;

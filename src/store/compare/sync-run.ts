@@ -15,7 +15,7 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // If this run and the main run use different settings presets, the user is comparing them, so keep both.
+  // If the two runs use different presets, the user is comparing those presets, so do not sync that setting.
   const isCompared = (path: string): boolean =>
     path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(
@@ -42,8 +42,8 @@ const without = (
   acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
 
 /**
- * Mirrors an edit of the main run's interventions (`before` to `now`) in a compared run's list (`own`). If the edit
- * adds an intervention, all later ones in `own` are discarded.
+ * Copies a change in the main run's interventions (`before` to `now`) to a compared run's list (`own`). Adding an
+ * intervention discards all later ones.
  */
 export function syncInterventions(
   own: readonly Intervention[],

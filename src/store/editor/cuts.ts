@@ -11,7 +11,7 @@ const same = (a: readonly string[], b: readonly string[]): boolean =>
 /** One side of a partition. The smallest side is the one considered cut off. */
 export interface CutSide {
   readonly hosts: readonly string[];
-  /** Index of this side's name in the partition's `groups`, or null if the side is named after its sites. */
+  /** Index of this side in the partition's named `groups`, or null if it is not one of them. */
   readonly group: number | null;
 }
 
@@ -59,8 +59,8 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
 const SHAPING = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
- * Updates the named sides of each predefined partition after a topology edit. Skips a partition that no longer splits
- * the network, or whose sides were already out of sync.
+ * Updates the sides of each predefined partition after a topology edit. Skips a partition that no longer splits the
+ * network, or whose sides did not match the topology before the edit.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (SHAPING.every((list) => before[list] === after[list])) return after;
@@ -78,7 +78,7 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
 }
 
 /**
- * Creates a partition that isolates one site and is named after it. Picks the first site that has hosts and no such
+ * Creates a partition that isolates one site and is named after it: the first site with hosts that has no such
  * partition yet. Null if the draft has no links.
  */
 export function newCut(draft: Scenario): NamedCut | null {

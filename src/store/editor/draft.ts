@@ -38,7 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** Lists the case study's fields that lost items. An item is dropped if it refers to something no longer in the draft. */
+/** The case study's fields that lost items, because those items referred to things removed from the draft. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -136,7 +136,7 @@ const PEOPLE = ['asha', 'ravi', 'meera'];
 function joinedDraft(name: string, source: string, places: readonly string[]): Scenario {
   const { clients, crowd, invariants, services } = structuredClone(builtIn(source)!);
   const { raft } = services['main']!;
-  // Drop `at` (the background clients' placement), as it names hosts of the built-in scenario, not of this draft.
+  // Drop the background clients' placement (`at`), which names hosts that this draft does not have.
   const { at: _, ...emptyCrowd } = crowd!;
   const phone = (id: string, site: string) => ({
     id,

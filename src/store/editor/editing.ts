@@ -32,10 +32,7 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly store: StoreApi<Editing>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
-  /**
-   * Applies `change`, which removes the item at path `item`. Records in the store's `took` field how many dependent
-   * items were removed too.
-   */
+  /** Removes the item at path `item` by applying `change`, and counts in `took` the dependents removed with it. */
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly leave: () => void;

@@ -63,7 +63,7 @@ function referring(before: Scenario, what: EntityKind, rename: Rename): Scenario
   return { ...draft, clients, timeline: renameInTimeline(draft, { client: rename }) };
 }
 
-/** Updates a client's `follows` reference, dropping it if the followed client was removed. */
+/** Applies a rename to the client that this client `follows`, or drops the reference if it was removed. */
 export function follower(client: ClientSettings, rename: Rename): ClientSettings {
   const { follows, ...rest } = client;
   if (follows === undefined) return client;
@@ -189,7 +189,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   if (entry.kind === 'set') {
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
-    // Nothing to rename if the path is the admission rate or is invalid. Validation reports invalid paths.
+    // The admission rate's path names no host or link. An invalid path is left for validation to report.
     if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
   }
@@ -205,8 +205,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // `hosts` lists the voters under the new Raft leader. Replace a deleted voter with that leader, so that the list
-      // is never empty.
+      // Replace a deleted voter with the new Raft leader, so that the list of voters is never empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

@@ -14,7 +14,7 @@ const USUAL = { least: 15_000, median: 16_000 };
 
 const delay = (micros: number): Micros => Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
 
-/** Multiply a median by these to get the mean of an exponential, or the scale of a Pareto with alpha = 3. */
+/** Factors that convert a median to an exponential's mean, or to a Pareto's scale (alpha = 3). */
 const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };
 
 /** Converts a latency to another distribution with the same median. */

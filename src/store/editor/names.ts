@@ -95,8 +95,8 @@ export interface DraftRevision {
 }
 
 /**
- * Retries the renames that were rejected earlier (`strays`), since an edit may have made them valid. A rename whose
- * item no longer exists is dropped.
+ * Retries the renames that were rejected earlier, in case an edit has made them valid. Drops those whose item no longer
+ * exists.
  */
 export function applyValidNames({ draft, strays }: DraftRevision): DraftRevision {
   let now = draft;

@@ -1,7 +1,4 @@
-/**
- * Immutable edits of the services in a draft scenario. If a client's host or wallet is removed, the client gets
- * another.
- */
+/** Immutable edits of a draft scenario's services. A client whose host or wallet is removed is reassigned. */
 import { keyActForms, checkChange } from '../../engine/index.ts';
 import type {
   ClientRequest,
@@ -235,7 +232,7 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Returns a copy with one key renamed. Key order is kept, because the UI shows the first service. */
+/** Returns a copy with one key renamed. Keeps the key order, because the UI shows a scenario's first service. */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),

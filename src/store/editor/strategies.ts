@@ -1,4 +1,4 @@
-/** Updates a draft scenario's strategies when a site, host or other entity is renamed or removed. */
+/** Updates a draft's settings presets (`strategies`) when an entity such as a host is renamed or removed. */
 import { MODES } from '../../engine/index.ts';
 import type { Scenario, Setting } from '../../engine/index.ts';
 import { KEYED_BY_HOST } from './service-hosts.ts';
@@ -86,8 +86,8 @@ export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
 
 /**
- * Call before renaming item `from` to `to`, or removing it (`to` is null). Rewrites wildcard settings such as
- * `clients.fan-*` so that they still match the same items afterwards.
+ * Rewrites wildcard settings such as `clients.fan-*` to match the same items after `from` is renamed to `to`, or
+ * removed if `to` is null. Call before the edit.
  */
 export function keepPrefixTargets(
   draft: Scenario,
@@ -107,8 +107,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // After the rename, the wildcard would start to match this item. Unless the item already has the same setting,
-    // replace the wildcard with explicit settings for the other matches.
+    // The rename would make the wildcard match this item. Avoid that by expanding the wildcard to its current matches,
+    // unless the item already has the same setting.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -137,8 +137,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * Returns the key prefixes that get the setting `own` after the rename: its current prefix (`group`) if a key still
-   * matches that, plus the new key name if the key would otherwise lose the setting.
+   * The key prefixes that need the setting `own` after the rename: `group`, if it still matches a key, and the new key
+   * name, if the renamed key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -147,7 +147,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // The renamed key falls under the prefix `joins`. Check whether that prefix already has this setting and value.
+    // Check whether `joins`, the prefix that the new key name matches, already has this setting and value.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -230,7 +230,7 @@ function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown
   return left && [String(now), ...left];
 }
 
-/** After any edit, updates the list indexes in the strategies' paths, and drops settings of removed timeline events. */
+/** After an edit, updates list indexes in the settings presets' paths, and drops settings of deleted events. */
 export function syncStrategyPaths(before: Scenario, after: Scenario): Scenario {
   const named = Object.values(after.strategies ?? {}).flat();
   if (!named.some(({ path }) => /^timeline\.|\.\d+(\.|$)/.test(path))) return after;

@@ -20,8 +20,8 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
 }
 
 /**
- * Returns the settings `all`, plus a host change for each client whose host does not run its service. Such a client
- * moves to the service's first host.
+ * Extends the settings `all` so that any client whose host does not run its service is moved to the service's first
+ * host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   let settings = [...all];
@@ -45,7 +45,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Adjust only service settings. Leave `hosts` alone, because a strategy (a named preset) may add hosts there.
+    // Skip non-service settings, and a service's own `hosts` list, which a preset may extend.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

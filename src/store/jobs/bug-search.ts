@@ -44,9 +44,7 @@ const BEFORE: Micros = 2_000_000;
 const isOf = ({ seed, settings }: Run, { run }: BugSearchResult): boolean =>
   seed === run.seed && isSameRunPart(settings, run.settings);
 
-/**
- * Pauses playback when it reaches the violation that the bug search found (`caught`), unless the run is replaced first.
- */
+/** Pauses playback at the violation found by the bug search, unless another run is opened first. */
 function holdAt(app: App, caught: BugSearchResult, story: string): void {
   let shown = false;
   const stop = app.store.subscribe(({ run, playhead, replaying }) => {

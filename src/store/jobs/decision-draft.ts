@@ -39,7 +39,7 @@ const matrixOf = ({ sites, roundTripsMs }: DecisionFile): RoundTrip[][] =>
     sites.map((__, j) => (roundTripsMs ? (roundTripsMs[i]?.[j] ?? null) : 'estimate')),
   );
 
-/** The round-trip time shown for sites `i` and `j`: the mean of the directions that are given, or null if neither is. */
+/** The round-trip time shown between sites `i` and `j`: the mean over the directions that have one, or null. */
 export function shownRoundTrip(file: DecisionFile, i: number, j: number): number | null {
   const known = [file.roundTripsMs?.[i]?.[j], file.roundTripsMs?.[j]?.[i]].filter(
     (ms): ms is number => typeof ms === 'number' && (ms > 0 || i === j),

@@ -19,7 +19,7 @@ export interface GridState {
 
 /** Minimum interval between UI updates with new results, in ms. */
 const SHOW_EVERY = 200;
-/** Cache size: the number of scenarios (one per consistency level) whose results are kept. */
+/** Results are cached for this many scenarios. Each consistency level is a separate scenario. */
 const ROWS_REMEMBERED = 24;
 
 /** One table cell's results, indexed by seed - 1. May have gaps, as workers finish in any order. */
@@ -62,7 +62,7 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
     clearTimeout(timer);
     timer = undefined;
     const least = Math.min(...figures.flat().map(unbroken));
-    // Until all runs finish, show only the first `FIRST_LOOK_RUNS` seeds, so the recommendation does not flicker.
+    // Until all runs finish, use only the first `FIRST_LOOK_RUNS`, so the recommended level does not flicker.
     const isLooking = status === 'running' && least < seeds;
     const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
     const cells = figures.map((row) =>

@@ -198,7 +198,10 @@ class DiagramRequester {
     this.silence = setTimeout(() => this.restartWorker(), SILENCE_MS);
   }
 
-  /** Refreshes the diagram as the run advances. To spare the CPU, it waits twice as long as the last refresh took. */
+  /**
+   * Refreshes the diagram as the run advances. To spare the CPU, waits twice as long as the last refresh took, up to
+   * `REST_MAX_MS`.
+   */
   follow(): void {
     if (this.asked !== null || this.resting !== undefined) return;
     const wait = this.restsUntilMs - this.wallMs();

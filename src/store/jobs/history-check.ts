@@ -36,14 +36,14 @@ export interface HistoryCheckState {
   readonly progress: HistoryCheckProgress | null;
   readonly stopped: boolean;
   readonly failure: CheckFailure | null;
-  /** Results in file order, keeping only the first few for each outcome (such as ok or violated). */
+  /** Results in file order. Only the first few histories with each verdict are kept. */
   readonly histories: readonly JudgedHistory[];
   readonly counts: Readonly<Record<HistoryFinding, number>>;
   /** Position of the history whose details are shown, or null to show the list. */
   readonly chosen: number | null;
-  /** The position of the history whose details the user last viewed before going back to the list of histories. */
+  /** Position of the history whose details were open before the user went back to the list. */
   readonly left: number | null;
-  /** Progress of rechecking the selected history to build its detailed report; null if not running. */
+  /** Progress in building the selected history's detailed report; null if none is being built. */
   readonly again: HistoryCheckProgress | null;
   /** The properties that the selected history satisfies and violates; null until known. */
   readonly promises: HistoryReport | null;
@@ -188,8 +188,8 @@ function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
 }
 
 /**
- * Replaces a history's result with the rechecked result `again`, and updates the counts. Keeps the original list of
- * matching data models (`fits`).
+ * Swaps in the result of rechecking a history and updates the counts. `fits`, the data models that match the history,
+ * stays as it was.
  */
 function replaced(
   { histories, counts }: HistoryCheckState,

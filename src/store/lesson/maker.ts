@@ -54,7 +54,7 @@ export interface MadeLesson {
   readonly lesson: Parsed<Lesson>;
   /** Answer options, keyed by the time of the intervention that the question is about. */
   readonly options: Readonly<Record<Micros, readonly PredictionOption[]>>;
-  /** The values of the metrics that the exercise's goals refer to, as measured in the lesson author's own run. */
+  /** The values of the exercise's goal metrics in the lesson author's own run. */
   readonly now: LessonReadings;
   readonly task: 'sound' | 'unsolved' | 'solvedAtStart' | 'nothing';
 }
@@ -71,8 +71,8 @@ const OF_RUN = [
   'write.p50Ms',
 ];
 /**
- * The minimum simulated time that a lesson keeps playing after a client request. It is longer than a client's deadline,
- * so the request has ended by then.
+ * Minimum simulated time that a lesson keeps playing after a request. It exceeds the client's deadline, so the request
+ * has time to end.
  */
 export const SHORTEST_END: Micros = 1_200_000;
 /** The longest idle time that a lesson plays after an intervention. The rest is skipped. */
@@ -130,8 +130,8 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
 }
 
 /**
- * Returns the run and its variants: one per consistency mode, and one per predefined partition. Each partition replaces
- * the run's first cut.
+ * The run, plus a variant for each consistency mode, and one for each predefined partition in place of the run's first
+ * cut.
  */
 function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const isSwitchable = focusOf(scenario).settings.switchable === true;
@@ -148,7 +148,7 @@ function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   return [run, ...modeRuns, ...cuts];
 }
 
-/** Multiple-choice answers about a metric, sorted to hide the right one, which is `values[0]`. */
+/** Builds a metric's multiple-choice answers. They are sorted so that the right one is not always first. */
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly PredictionOption[] {
   const [own = null] = values;
   const known = [...new Set([...values, ...(choicesOf(reading) ?? [])])].slice(0, OPTIONS);
@@ -157,7 +157,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly P
   );
   const conditions = sorted.map((value): Condition => [reading, 'is', value]);
   if (known.length === 1) {
-    // No other values are known that could serve as wrong answers, so offer "less than" and "more than" instead.
+    // Only the right answer is known, so offer "less than" and "more than" as the wrong answers.
     if (typeof own === 'number' && own > 0) conditions.unshift([reading, '<=', own - 1]);
     conditions.push([reading, '>=', typeof own === 'number' ? own + 1 : 0]);
   }

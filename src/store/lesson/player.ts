@@ -35,11 +35,11 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talk = 0): LessonPla
 const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
-/** True if this lesson step starts automatically after a step in which the learner triggers an intervention. */
+/** True if this step starts automatically after a learner-triggered step. */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** True if the step's exercise needs playback. An exercise that only changes the mode (`rule`) does not. */
+/** True if the step needs playback. False only for an exercise that is limited to changing the mode. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -48,7 +48,7 @@ export class Player {
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /** The lesson and step being played. If the app state differs, the user has followed a URL to another lesson. */
+  /** The lesson and step being played. Compared with the app state to detect navigation to another. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
@@ -90,7 +90,7 @@ export class Player {
     this.madeOf = { run, playhead };
   }
 
-  /** Leaves the lesson. Its run stays on screen for free play, unless this was a preview. */
+  /** Leaves the lesson and keeps its run on screen. A preview returns to the lesson editor instead. */
   leave(): void {
     const { madeOf, app } = this;
     app.actions.beginEntry();
@@ -149,8 +149,8 @@ export class Player {
   }
 
   /**
-   * In the CAP proof exercise, plays an example run for the answer at `position`. `pays` selects a run with or without
-   * a payment. By default, a run that refutes the answer is preferred.
+   * In the CAP proof exercise, plays a run that tests the chosen answer. `pays` says whether the run includes a
+   * payment; if omitted, a run that refutes the answer is preferred.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
@@ -168,10 +168,7 @@ export class Player {
     this.isActing = false;
   }
 
-  /**
-   * If a share link supplied an answer to the CAP proof exercise, replays that answer. Does nothing until all possible
-   * answers have been evaluated.
-   */
+  /** Replays the share link's answer to the CAP proof exercise, if any, once all possible answers have been evaluated. */
   private answerAsSent(): void {
     const { sent } = this;
     const judged = this.now.marks[this.now.step]?.desk?.judged;
@@ -345,8 +342,7 @@ export class Player {
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    // Keep the app within the lesson step. If the run was replaced, replay the step. If the playhead passed the step's
-    // end, seek back.
+    // Restart the lesson step if its run was replaced. If the playhead passed the step's end, seek back.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);

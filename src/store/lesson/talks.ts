@@ -50,6 +50,6 @@ export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
 /** The lesson steps of the presentation that lasts `talk` minutes. Empty if there is none. */
 export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap(stopsIn);
 
-/** The panel shown at the end of a built-in lesson or a presentation, when no further lesson follows. */
+/** The panel shown after the last lesson. `talk` is the presentation's length in minutes, or 0 if none. */
 export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'card' =>
   talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'card';

@@ -67,8 +67,8 @@ export class Director {
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // Apply a press of Next that was deferred while the worker was busy. Drop it if the intro now asks for a cut or a
-      // payment, so that the press does not trigger that action.
+      // Apply a Next press deferred while the worker was busy, unless the intro now asks the user to act: the press
+      // would then trigger that action.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }

@@ -21,16 +21,13 @@ export interface OpeningScriptStep {
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
   /**
-   * How much simulated time this step plays. 'same-moment' is for the intro's replay in another mode: it plays to where
-   * the first run stopped.
+   * The simulated time that this step plays for. 'same-moment' replays the run, in another mode, up to where it had
+   * stopped.
    */
   readonly plays: Micros | 'same-moment';
-  /** Time in ms to read the caption, starting once the `until` condition is met. Infinity waits for a button press. */
+  /** Reading time for the caption in ms, counted from when `until` holds. Infinity waits for a button press. */
   readonly reads: number;
-  /**
-   * An extra condition for ending this step of the guided intro. It is checked after the step's simulated duration has
-   * elapsed.
-   */
+  /** An extra condition for ending this step, checked once its simulated duration (`plays`) has elapsed. */
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
 }
 
@@ -56,8 +53,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
-    // `reads` is the time in ms allowed for reading the caption. It is short here, because the caption's first two
-    // sentences were already shown during the previous step's payment.
+    // Allow only 1.5 s to read the caption, as the previous step already showed its first two sentences.
     reads: 1500,
     until: ({ check }) => isOver(check),
   },
@@ -103,7 +99,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     reads: 0,
     until: ({ settled }) => settled !== null,
   },
-  // Wait for a button press: the closing screen covers the map, and a presenter may still be talking.
+  // Wait for a button press, as the next step covers the map and a presenter may still be talking.
   { id: 'settled', asked: null, plays: 0, reads: Infinity },
   { id: 'end', asked: 'doors', plays: 0, reads: 0 },
 ];

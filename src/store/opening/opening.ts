@@ -14,10 +14,7 @@ export { ASHA_AMOUNT } from './opening-steps.ts';
 export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
 export const REWIND_MS = 600;
 
-/**
- * A step of the guided intro waits for the result that its caption describes. If that result is still unknown when the
- * step is due to end, the step is extended by this much simulated time.
- */
+/** Simulated time added to a guided intro step while the result that its caption describes is pending. */
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
 
@@ -42,7 +39,7 @@ export interface Opening {
   readonly facts: OpeningFacts;
   /** The simulated time at which the intro's first run ended. The replay in the other mode stops there too. */
   readonly sameMoment: Micros;
-  /** The time of the client Asha's second payment. The intro's replay in the other mode starts just before it. */
+  /** When the client Asha makes her second payment. The intro replays from just before it in the other mode. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -136,8 +133,8 @@ export function holdsAt(opening: Opening, playhead: Micros): boolean {
 }
 
 /**
- * True if cutting `fibres` gives the partition that the guided intro's narration assumes. That has two sides: client
- * Asha with a minority of two replicas, and client Ravi with the majority.
+ * True if cutting `fibres` gives the two sides that the guided intro narrates: client Asha with a two-replica minority,
+ * and client Ravi with the majority.
  */
 export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): boolean {
   const host = (client: string): string =>
@@ -163,8 +160,8 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningTransi
     screenMs: 0,
     idleMs: 0,
     extensions: 0,
-    // The simulated time at which this intro step stops. If the step starts with an intervention, add 1 µs, because
-    // interventions take effect 1 µs after the displayed frame.
+    // The simulated time at which this step stops. Add 1 µs if it has an intervention, which takes effect 1 µs after
+    // the displayed frame.
     gate: stage.act ? gate + 1 : gate,
   };
   return {
@@ -295,15 +292,15 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // With reduced motion, if the user pressed Next (`screenMs` is Infinity) before this step's results were known,
-    // advance one network hop and wait for another press.
+    // With reduced motion, pressing Next (`screenMs` is Infinity) before the step's results are known advances the run
+    // by just one network hop.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }
     return { opening: { ...now, ...extended }, effects: [] };
   }
-  // An intro step ends after `stage.reads` ms on screen. In presenter view or with reduced motion, it ends only on a
-  // button press, which sets `screenMs` to Infinity.
+  // An intro step lasts `stage.reads` ms. In presenter view or with reduced motion, it instead lasts until a button
+  // press sets `screenMs` to Infinity.
   const led = context.led && stage.reads > 0;
   const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);

@@ -31,10 +31,7 @@ export type OpenResult =
     }
   | OpenFailure;
 
-/**
- * Builds the error notice for a share link or file that cannot be opened. It names the invalid item by id, not by
- * index.
- */
+/** The error notice for an invalid share link or file. It names the faulty item by id rather than index. */
 function refusal(
   key: 'link' | 'file',
   problem: LinkProblem | Problem,

@@ -36,7 +36,7 @@ export interface Saved {
    * is stored separately.
    */
   readonly fragment: string | null;
-  /** The playhead, stored separately for a run that is too large for a share link. */
+  /** The playhead, for a run that is too large for `fragment`. Otherwise `fragment` includes it. */
   readonly playhead: Micros;
 }
 

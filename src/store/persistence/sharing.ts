@@ -9,10 +9,10 @@ import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '..
 
 export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
 
-/** With the "earlier" option, a shared link starts this long before the sender's playhead. */
+/** How long before the sender's playhead a share link starts, if its start option is "earlier". */
 export const EARLIER: Micros = 3_000_000;
 
-/** The earliest time at which a shared run can start: after the first election, or 0 if an intervention precedes it. */
+/** The earliest start for a shared run. Skips the first election, unless an intervention occurs by then. */
 function beginning({ scenario, run }: State): Micros {
   const interventions = [...scenario.timeline, ...run.interventions];
   return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;
@@ -45,7 +45,7 @@ function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
   return shown && !isSameRunPart(shown, own?.shown) ? shown : null;
 }
 
-/** Builds the share link. `shown` is the playhead, and `hash` the trace hash there (null if not yet known). */
+/** Builds the share link for playback position `shown`. `hash` is the trace hash at that time, if known. */
 export function offerOf(
   state: State,
   shown: Micros,

@@ -8,8 +8,8 @@ export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
   /**
-   * The ids of the saved branches merged into this node, newest first. Two branches can merge if one is a prefix of the
-   * other. Empty for the current run if it is unsaved.
+   * Ids of the saved branches that this node stands for, newest first. A branch can share a node with one that extends
+   * it. Empty if the run is unsaved.
    */
   readonly branches: readonly number[];
   readonly name: string | null;
@@ -40,15 +40,15 @@ export function divergenceTime(a: Run, b: Run): Micros {
 type Line = Omit<BranchNode, 'leaves' | 'number'>;
 
 /**
- * True if a branch is not worth listing: it has no name or interventions, and the user then moved on to another
- * scenario, mode, settings or seed (`next`).
+ * True if a branch is not worth listing: it has no name and no interventions, and the `next` run has a different
+ * scenario, mode, settings or seed.
  */
 const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   name === null &&
   run.interventions.length === 0 &&
   SYSTEM.some((part) => !isSamePart(part, next, run));
 
-/** Sorts branch tree nodes oldest first, by the id of their earliest saved branch. Nodes without one come last. */
+/** Orders branches oldest first, by the id of their earliest save. Unsaved branches come last. */
 const byAge = (a: Line, b: Line): number =>
   (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
 
@@ -58,8 +58,8 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Check if this branch duplicates one already in `lines`. Prefer an identical run; otherwise take the oldest that
-    // matches all of this branch that was played.
+    // Find the entry that this branch duplicates: an identical run, or else the oldest run that is the same for as long
+    // as this branch was played.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines

@@ -9,25 +9,25 @@ import { currentMode } from './main-service.ts';
 
 export interface ControlOption {
   readonly id: string;
-  /** The settings that this option applies, including those of its strategy. */
+  /** The settings that this option applies, including those of its named preset (`strategy`). */
   readonly settings: readonly Setting[];
   readonly strategy?: string;
   /** The mode that this option selects for the displayed service, if any. */
   readonly mode?: Mode;
 }
 
-/** A choice of one option among several: a case study's mode or preset buttons, or one of its sliders. */
+/** A multiple-choice control in a case study: either its row of mode or preset buttons, or a slider. */
 export interface Control {
-  /** The id of this control's slider, or null for the row of buttons that selects a mode or configuration. */
+  /** The slider's id, or null if this control is the row of mode or preset buttons. */
   readonly slider: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
-  /** The scenario whose values apply wherever an option does not set its own. */
+  /** The scenario that supplies the settings that an option leaves unset. */
   readonly base: Scenario;
   readonly original?: Scenario | undefined;
 }
 
-/** A case study as the app shows it. If its scenario is a modified built-in one, `original` holds the unmodified one. */
+/** A case study as the app shows it. `original` is the built-in scenario that was modified for it, if any. */
 export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
@@ -68,10 +68,7 @@ function choicesOf(
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/**
- * The modes or strategies to compare side by side: those declared for the displayed key, else those declared for the
- * case study, else all modes.
- */
+/** The modes or presets to compare side by side. Uses the displayed key's list, else the case study's, else all modes. */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
@@ -106,7 +103,7 @@ const pathsOf = ({ options }: Control): string[] => [
 ];
 
 /**
- * True if the base scenario's value at `path` equals one that an option sets. That option may then have overwritten the
+ * True if an option sets `path` to the value in `base`. If so, that value may come from the option instead of being the
  * default.
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
@@ -114,7 +111,7 @@ const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
     settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
   );
 
-/** The value that the scenario field at `path` has when the selected option does not set it. */
+/** The default value of the scenario field at `path`, used when the selected option does not set it. */
 const usualValue = (control: Control, path: string): unknown =>
   valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
 
@@ -130,7 +127,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
-    // Look in the run's settings first: a scripted event that they disable no longer appears in `scenario`.
+    // Check the run's settings first, because `scenario` omits a scripted event once a setting disables it.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
@@ -140,7 +137,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches exactly. Look for a setting that identifies a single option, such as the name of an injected bug.
+  // With no exact match, look for a setting (e.g. an injected bug) whose value fits only one option.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -158,15 +155,13 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the mode if the option names one. Also set it if the run has an explicit mode, which would otherwise override
-  // the mode implied by the option's preset (`strategy`).
+  // Set the mode if the option names one, or if the run's explicit mode would override the one that the option implies.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  // The option's named preset of settings. Undefined if the scenario lacks that preset, as a custom scenario may.
+  // The settings of the option's preset. Undefined if a custom scenario lacks that preset.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // Switching strategy (a named preset) would drop all of the old preset's settings. Keep those that this control does
-  // not affect.
+  // Changing preset would drop all of the old preset's settings, so keep those unrelated to this control.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

@@ -12,9 +12,6 @@ export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 
-/**
- * True for the first two steps of the guided intro, before it asks the user to act. The initially loaded code can show
- * only these steps; later ones need lazy-loaded code.
- */
+/** True for the guided intro's first two steps, the only ones that can be shown without lazy-loaded code. */
 export const isPrelude = (openingStep: OpeningStepId | null): boolean =>
   openingStep === 'hello' || openingStep === 'agree';

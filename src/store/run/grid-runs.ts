@@ -4,8 +4,8 @@ import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 /**
- * Builds the run for one cell of a case study's results grid. Where possible it only adds settings to `base`, because a
- * modified scenario would have to be stored whole in the share link.
+ * Builds the run for one cell of a case study's results grid. Prefers adding settings to `base`, because a share link
+ * would have to store a modified scenario in full.
  */
 export function gridRun(
   record: SystemRecord,
@@ -21,11 +21,11 @@ export function gridRun(
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // Where the variant and the selected strategy (a named preset) both set a field, the strategy must win.
+  // Where the variant and the selected preset (`strategy`) both set a field, the preset wins.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // Move the service's mode from the variant's settings to the run's `mode` field. As a setting, it would override the
-  // mode that the user selects.
+  // If the variant sets a mode, move it to the run's `mode` field: left as a setting, it would override the user's
+  // choice.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -31,10 +31,7 @@ export const unswitched = (run: Run): Run => ({
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
 
-/**
- * Lists the quorum settings in which the main service differs from its mode's defaults. Empty unless the mode has fixed
- * consistency levels.
- */
+/** The main service's quorum settings that differ from its mode's fixed levels. Empty if the mode has none. */
 export function overridden(scenario: Scenario): readonly ModeField[] {
   const { id, settings } = mainServiceOf(scenario);
   const { mode, hosts, initial } = settings;

@@ -6,7 +6,7 @@ import { RunningCount } from './running-count.ts';
 
 /** Counts of the completed requests that clients at one site sent to one replica. */
 export interface RequestCounts extends Pick<OperationRecord, 'place' | 'service' | 'replica'> {
-  /** Index in the operation history of the first operation counted. */
+  /** History index of the first request included in these counts. */
   first: number;
   /** The client that sent the operations, or null if several did. */
   client: ClientId | null;

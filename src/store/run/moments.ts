@@ -18,17 +18,14 @@ export function leaveMoment(store: StoreApi<State>, session: RunSession): boolea
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** Clears `cameFrom` (the time to return to after the user seeks back) whenever the run changes. */
+/** When the run changes, forgets the time to return to after a jump into the past (`cameFrom`). */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/**
- * After a jump back in time, `cameFrom` holds the time to return to. This returns a state update that clears it once
- * playback has reached that time again.
- */
+/** A state update that drops the return point of a jump back in time (`cameFrom`) once playback reaches it. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 

@@ -11,7 +11,7 @@ export interface TunableValues {
 /** Caches `tunableValues`, which every timeline update needs. Runs are immutable, so an entry never goes stale. */
 const known = new WeakMap<Run, TunableValues>();
 
-/** The run's quorum settings for Tunable mode, cached per run. Null for an invalid scenario, which the UI never has. */
+/** The run's quorum settings for Tunable mode, cached per run. Null if its scenario is invalid. */
 export function tunableValues(run: Run): TunableValues | null {
   const cached = known.get(run);
   if (cached) return cached;

@@ -8,10 +8,7 @@ import { agreesOnBlocks } from '../../engine/internal.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 
-/**
- * While one of the user's operations is in flight, playback slows so that a median network hop takes this many real
- * seconds.
- */
+/** The real seconds that a median network hop takes on screen while a user's operation is in flight. */
 const HOP_SECONDS = 0.5;
 const AFTERMATH_FACTOR = 1 / 4;
 const AFTERMATH: Micros = 1_000_000;
@@ -26,7 +23,7 @@ export interface Pace {
   readonly speed: Speed;
   /** Current speed in simulated seconds per real second. */
   readonly factor: number;
-  /** The idle period being fast-forwarded: its end and the constant speed used until then. */
+  /** Set while an idle period is fast-forwarded: when the period ends, and the playback speed until then. */
   readonly wait: { readonly until: Micros; readonly factor: number } | null;
 }
 
@@ -71,7 +68,7 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/** Links with less than this fraction of the slowest link's latency are ignored when choosing the slow-motion speed. */
+/** Choosing the slow-motion speed ignores links whose latency is below this fraction of the slowest link's. */
 const WIRING = 0.1;
 
 /** The slow-motion speed (a fraction 1/n) at which the median network hop takes about half a second on screen. */
@@ -145,8 +142,8 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextUserMoment ?? null;
-  // Speed up gradually, but drop to a lower `target` at once. Also slow down smoothly as playback nears the next event
-  // of a user's request.
+  // Playback speeds up gradually but drops to a lower `target` at once. It also brakes before the next event in a
+  // request that the user sent.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

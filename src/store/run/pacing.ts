@@ -71,7 +71,8 @@ export class Pacing {
     const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
     // Cached, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.of !== scenario) this.tempo = { of: scenario, ...tempoOf(scenario) };
-    // With background traffic, a change does not trigger slow motion: too few requests would finish to show its effect.
+    // Outside lessons, background traffic disables slow motion after a cut, repair or mode change: too few requests
+    // would finish to show its effect.
     const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     this.pace = nextPace(this.pace, { playhead, outlook, changedAt, ...this.tempo }, this.owedMs);

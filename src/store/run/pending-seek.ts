@@ -24,7 +24,7 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /** Returns the metrics replayed so far, with the scenario being loaded (or `shown`, if none is loading). */
+  /** Returns the metrics computed so far in this seek, paired with the scenario that they belong to. */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

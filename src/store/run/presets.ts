@@ -1,6 +1,6 @@
 /**
- * Tunable mode's presets, one for each of four kinds of data. A preset sets the consistency levels and the client
- * deadline, and assumes five replicas.
+ * Tunable mode's presets: consistency levels and a client deadline suited to each of four kinds of data. They assume
+ * five replicas.
  */
 import type { Micros } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';

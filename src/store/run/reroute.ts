@@ -37,8 +37,8 @@ function quickest(
 }
 
 /**
- * Finds a predefined partition that needs only one more link to be cut. Returns that link (`fibre`) and the name of the
- * side that would then be cut off (`joins`), or null if there is none.
+ * Finds a link (`fibre`) whose cut would complete a predefined partition, and names the side that it would cut off
+ * (`joins`). Null if there is none.
  */
 function oneMore(
   scenario: Scenario,

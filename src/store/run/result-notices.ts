@@ -7,7 +7,7 @@ import type { Notice } from '../state/state.ts';
 
 export { changeUndone, undoneNotice } from './undone.ts';
 
-/** A submitted intervention (null for "repair all") and the links that were cut at that time. */
+/** A submitted intervention (null for "repair all"), and the links that were already cut before it. */
 export interface SubmittedIntervention {
   readonly intervention: UntimedIntervention | null;
   readonly cuts: readonly string[];

@@ -33,10 +33,10 @@ export interface PrefetchedSnapshot {
 }
 
 export class RunView {
-  /** The worker client for the run on screen. `switchTo` swaps in one that has prefetched the next run. */
+  /** Talks to the worker of the run on screen. `switchTo` replaces it with a prefetched run's client. */
   client: EngineClient;
   private readonly listener: EngineListener;
-  /** After `switchTo`, the previous run's checkpoint, for as long as that run is still on screen. */
+  /** The previous run's checkpoint, kept after `switchTo` until the new run replaces it on screen. */
   private outgoing: RunCheckpoint | null = null;
   readonly frames = new Frames();
   /** The worker's preview of upcoming events, or null while unknown. */
@@ -68,8 +68,7 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Show partial metrics only while replaying a run that has changed. If the user merely seeks, the existing
-        // charts are still valid.
+        // Report partial metrics only when replaying a changed run. After a plain seek the charts are still valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -87,8 +86,8 @@ export class RunView {
   }
 
   /**
-   * Switches to the worker `client`, which has already simulated the new run, and shows `snapshot` at once if given.
-   * The old worker is paused; the caller must give it a new listener.
+   * Switches to a worker (`client`) that has already simulated the new run, and shows `snapshot` at once if given.
+   * Pauses the old worker, whose listener the caller must replace.
    */
   switchTo(
     client: EngineClient,
@@ -114,7 +113,7 @@ export class RunView {
     return this.news !== null;
   }
 
-  /** Returns and clears the state updates received from the worker. During a seek they are held back. */
+  /** Returns and clears the pending state updates from the worker, except those held back by a seek. */
   takeNews(): Partial<State> {
     const { news } = this;
     this.news = null;
@@ -126,10 +125,7 @@ export class RunView {
     else this.news = { ...this.news, ...news };
   }
 
-  /**
-   * Starts a seek to time `to` or, if that is null, to the first frame that arrives. `anew` is true when loading a
-   * different run.
-   */
+  /** Starts a seek to `to`, or to the worker's first frame if `to` is null. `anew` is true when a new run is loading. */
   lead(to: Micros | null, anew: boolean): void {
     this.seek = new PendingSeek(to, anew);
     this.reached = 0;
@@ -138,8 +134,8 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. Keeps any scenario that the old seek had
-   * buffered, because the worker sends the scenario only once.
+   * Starts a seek within the same run, replacing any seek in progress. If the old seek had received the scenario, the
+   * new one keeps it, because the worker sends it only once.
    */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};

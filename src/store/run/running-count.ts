@@ -1,6 +1,6 @@
 /**
- * Keeps counts over a growing operation history by visiting only new and unfinished operations. The history, up to
- * 300,000 operations long, is delivered five times a second with only about 100 new ones.
+ * Counts a growing history incrementally, visiting only new and unfinished operations. A full recount would scan up to
+ * 300,000 operations five times a second, for only about 100 new ones.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 
@@ -25,8 +25,8 @@ class CounterCursor<C extends HistoryCounter> {
   }
 
   /**
-   * True if `operations` is a continuation of the history counted so far. The record of the last completed operation
-   * must still be the same object, and each open operation must still be in its position.
+   * True if `operations` extends the history counted so far: the last completed operation and all open ones are still
+   * in their positions.
    */
   isContinuedBy(operations: Operations): boolean {
     const { latest, open } = this;
@@ -61,8 +61,8 @@ export class RunningCount<C extends HistoryCounter> {
   private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**
-   * Returns a counter that is up to date with `operations`. Later calls reuse and mutate the same counter, unless the
-   * history was replaced or rewound, or `fits` returns false.
+   * Updates and returns the cached counter for `operations`. Starts a new counter if the history was replaced or
+   * rewound, or if `fits` rejects the cached one.
    */
   of(operations: Operations, create: () => C, fits: (counter: C) => boolean = () => true): C {
     const [first] = operations;

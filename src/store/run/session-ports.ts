@@ -16,7 +16,7 @@ export interface LoadOptions {
   /** If true, the current run is saved as a branch. */
   readonly keep: boolean;
   readonly rewindMs?: number;
-  /** If true and no run is shown yet, hide the metrics until this one has loaded. */
+  /** Hide the metrics while this run loads. Applies only if no run is on screen yet. */
   readonly blank?: boolean;
   /** The furthest simulated time already played in the run. Defaults to the playhead. */
   readonly frontier?: Micros;

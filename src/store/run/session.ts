@@ -38,10 +38,7 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /**
-   * The time limit of a jump to the next event (`hop`) that is waiting for the worker to simulate further. Null if no
-   * jump is waiting.
-   */
+  /** Set while `hop` waits for the worker to find the next event: the latest time that it may jump to. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -140,10 +137,7 @@ export class RunSession {
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /**
-   * Recovers from a failed run by loading the latest checkpoint, or else a new run. Reports a crash once all have been
-   * tried.
-   */
+  /** After a run fails, loads the latest checkpoint, or else a new run. Reports a crash if nothing is left. */
   private fallBack(detail: string, why: RunFailure): void {
     const next = this.fallbacks.next();
     if (!next) {
@@ -176,7 +170,7 @@ export class RunSession {
     return this.submit(() => this.client.revise('repair-all', this.playhead));
   }
 
-  /** Applies interventions that were made in a compared run. */
+  /** Replaces this run's interventions with those of another run in the side-by-side comparison. */
   adopt(interventions: Run['interventions'], playhead: Micros): void {
     this.submit(() => this.client.adopt(playhead, interventions));
   }
@@ -227,7 +221,7 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** Null unless a new run is loading. `run` is the run being replaced, or null on the first load. */
+  /** While a new run is loading, holds the run that it replaces (null on the first load). Otherwise null. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }

@@ -18,8 +18,8 @@ export function withLightTraffic(run: Run): Run {
 }
 
 /**
- * The setting changes that select a level of background traffic. In a built-in scenario, heavy traffic also raises the
- * background clients' starting balance; a custom scenario's balance is left alone.
+ * The settings for a level of background traffic. In built-in scenarios only, heavy traffic also raises the background
+ * clients' starting balance.
  */
 export function trafficChanges({ scenario }: Run, level: TrafficLevel): SettingChange[] {
   const size = { path: SIZE, value: CLIENTS[level] };
@@ -33,6 +33,6 @@ export function crowdSize({ settings }: Run): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-/** Whether the scenario has clients that send requests even with traffic off. */
+/** True if some clients have their own workload, and so send requests even with background traffic off. */
 export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>
   clients.filter(({ workload }) => workload !== undefined).length > (crowd?.size ?? 0);

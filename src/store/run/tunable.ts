@@ -40,10 +40,7 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /**
-   * `mode` is the run's current mode. `rule` is the mode whose settings are shown; editing a setting switches the run
-   * to that mode.
-   */
+  /** `mode` is the run's mode. `rule` is the mode whose settings are shown; an edit switches the run to it. */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
@@ -160,7 +157,7 @@ const BY_REGION: readonly ConsistencyLevelName[] = [
 ];
 const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
-/** The consistency levels to offer: those possible with these replicas and regions, plus those selected (`inForce`). */
+/** The consistency levels to offer: those that these replicas and regions allow, plus any already selected. */
 function levelsFor(
   { copies }: QuorumAnalysis,
   inForce: readonly (ConsistencyLevelName | number)[],
@@ -193,7 +190,7 @@ function clientTimeoutsOf(
   };
 }
 
-/** The changes that reset the mode's settings, the replica count and the user-driven clients' timeouts. */
+/** The setting changes that restore the defaults of the mode, the replica count and the clients' timeouts. */
 export function resetOf({ service, patience }: Tunable): SettingChange[] {
   return [
     ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(service, field)),
@@ -210,8 +207,8 @@ export function changeOf<F extends ModeField>(
 }
 
 /**
- * Returns the changes that set the read or write level. Paxos (SERIAL) applies to both levels or neither, so the other
- * level may change too. Paxos also forces strict quorums.
+ * The setting changes needed to set the read or write level. SERIAL (Paxos) must apply to both levels or neither, and
+ * forces strict quorums.
  */
 export function levelChanges(
   tunable: Tunable,

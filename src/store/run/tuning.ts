@@ -1,6 +1,6 @@
 /**
- * Stores Tunable mode's quorum options as run settings, so that share links include them. They are set aside while
- * another mode is selected.
+ * Keeps Tunable mode's quorum options in the run's settings, so that share links include them. Switching to another
+ * mode saves them for later.
  */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
@@ -50,8 +50,8 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
 /**
- * If `changes` turn off an injected bug, also removes every `bug` field from a custom scenario. Otherwise the
- * scenario's own field would keep the bug active.
+ * When `changes` turn off an injected bug, removes a custom scenario's own `bug` fields, which would keep the bug
+ * active.
  */
 function withoutBugs(
   scenario: Run['scenario'],
@@ -67,7 +67,7 @@ function withoutBugs(
   return right;
 }
 
-/** Matches the path of a payment service's circuit breaker, capacity or rate limit. Captures service, field and bank. */
+/** Matches the path of a circuit breaker, capacity or rate limit setting. Captures service, field and bank. */
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
@@ -102,8 +102,8 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run switched to `mode`. On leaving the Tunable mode, its quorum settings are set aside in `parked`,
- * because they could make AP reject requests. They return when Tunable is selected again.
+ * Returns the run switched to `mode`. Tunable mode's quorum settings stay in `parked` while another mode is active,
+ * because they could make AP reject requests.
  */
 export function switched(
   before: Run,

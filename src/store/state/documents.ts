@@ -31,7 +31,7 @@ export interface ShareLinkResult {
 }
 
 export interface DocumentState {
-  /** The title that the sender of a shared link gave the run. `lock` says whether the sender made it read-only. */
+  /** The title that the sender of a share link gave the run. */
   readonly title: string | null;
   readonly lock: Lock;
   /** The run opened from a shared link, while its banner is showing. */
@@ -44,8 +44,8 @@ export interface DocumentState {
 
 export interface DocumentActions {
   /**
-   * Opens the run encoded in a URL fragment, or shows an error if the fragment is invalid. Passing `story` also starts
-   * playback, shows that text as a notice and opens `panel`.
+   * Opens the run encoded in a URL fragment, or shows an error if it is invalid. If a `story` text is given, also shows
+   * it as a notice, starts playback and opens `panel`.
    */
   readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */

@@ -33,10 +33,7 @@ export interface OperationFact {
   readonly why: Why | null;
   /** The balance in the reply, or null. */
   readonly left: number | null;
-  /**
-   * The host that coordinated the request. If the request failed for lack of a quorum, `gathered` says how many
-   * replicas it reached (`have`), out of how many, and how many it needed.
-   */
+  /** The host that coordinated the request. If it failed to reach a quorum, `gathered` has the replica counts. */
   readonly host: string;
   readonly gathered: { readonly have: number; readonly of: number; readonly need: number } | null;
 }

@@ -30,7 +30,7 @@ export interface PageState {
   /** Data for the event log (`feed`) and the inspector (`inside`). Each is null while its panel is closed. */
   readonly feed: Feed | null;
   readonly inside: ServiceInspection | null;
-  /** The earlier moment that the map jumped to in order to explain a violation. Null once playback has returned. */
+  /** The past moment that the map is showing to explain a violation. Null if none is being shown. */
   readonly moment: ViolationMoment | null;
   /** The host shown in the inspector. */
   readonly inspected: string | null;

@@ -10,7 +10,7 @@ export interface PanelDescriptor {
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /** The id of the panel that this one is an alternative view of. Switching between the two adds no history entry. */
+  /** Set if this panel is another view of the named panel. Switching views adds no browser history entry. */
   readonly viewOf?: string;
   readonly key?: string;
 }

@@ -26,7 +26,7 @@ export interface RunState {
   readonly slice: RunSummary;
   /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
-  /** While a run is being replayed up to the playhead, this holds its scenario and its metrics so far. Otherwise null. */
+  /** The scenario and metrics so far of a run that is being replayed up to the playhead, or null if none is. */
   readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
   /** Tunable mode's settings, put aside while another mode is active. */
   readonly parked: Run['settings'];

@@ -4,7 +4,7 @@ import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/s
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
 export type TimelineRequest =
-  /** Subscribes to the event counts that the timeline displays, one for each interval between the times in `edges`. */
+  /** Subscribes to the timeline's event counts. `edges` holds the time boundaries of the buckets. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
   /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `wanted` is false. */
@@ -30,7 +30,7 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The operations or accounts behind each subscribed metric. The key is `{ casesOf: metric }` as JSON. */
+  /** The operations or accounts that each subscribed metric counts, keyed by `{ casesOf: metric }` as JSON. */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
@@ -70,7 +70,7 @@ export interface TimeActions {
   /** Seeks to a time and pauses there. Never changes the run. */
   readonly look: (time: Micros) => void;
   readonly requestTimeline: (trip: TimelineRequest) => void;
-  /** Returns the playhead to where it was before a violation's "See why" button rewound it. */
+  /** Moves the playhead back to where it was before the user clicked "See why" on a violation. */
   readonly leaveMoment: () => void;
   /** Cancels the pending seek or load and continues with what is on screen. */
   readonly giveUp: () => void;

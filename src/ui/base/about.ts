@@ -16,10 +16,7 @@ const bare = (words: Messages): Messages => ({
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-/**
- * Maps a value kind to its unitless equivalent, since a unit such as minutes may not suit a custom case study. Rupees
- * are kept.
- */
+/** Strips a value kind's unit, such as minutes, which may not suit a custom case study. Keeps rupees. */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 

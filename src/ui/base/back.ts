@@ -7,7 +7,7 @@ type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** How many of the open overlays stay open on navigation: only the side-by-side view and presenter view do. */
+  /** The number of open overlays that survive navigation (the side-by-side view and presenter view). */
   readonly lasting?: number;
   /**
    * The number of overlays (such as the side-by-side view) carried over from the previous page. They have no history
@@ -37,7 +37,7 @@ const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel when the user presses the browser's Forward button. Undefined until a panel has been opened. */
 let reopen: Open['reopen'];
-/** While a `history.go` call is pending, the browser history entry being left; otherwise null. */
+/** Identifies the browser history entry that a pending `history.go` is leaving. Null if none is pending. */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
 let visit: number | undefined;
@@ -67,7 +67,7 @@ function onPopState(): void {
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // Back closes an overlay only if the user stays on the same page. A page's history entries share a `visit` id.
+  // Back closes an overlay only within one page. History entries of the same page share a `visit` id.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();

@@ -1,4 +1,4 @@
-/** Shows the run side by side with its variants under other modes or settings, as many as fit on screen. */
+/** Compares the run side by side with the same run under other modes or settings, as many as fit. */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import { changesTo, comparedChoices, optionInForce } from '../../store/run/choices.ts';

@@ -14,7 +14,7 @@ export interface ShellContext {
   readonly app: App;
   /** In a side-by-side comparison, this run's position from the left: 2, 3, ... Undefined for the first run. */
   readonly runIndex?: number;
-  /** In a side-by-side comparison, `app` may belong to a compared run. `page` is then the main run's app. */
+  /** The main run's app, in a side-by-side comparison where `app` belongs to another run. */
   readonly page?: App;
   /** The case study that the run belongs to, with its text in the current language. */
   readonly system?:

@@ -84,10 +84,7 @@ export interface RunName {
   readonly detail: string | undefined;
 }
 
-/**
- * Names one of the compared runs after its mode or configuration. If all the runs would get the same name, names it
- * after the slider values that differ between them.
- */
+/** Names a compared run by its mode or preset. If all runs share that, uses the slider values that differ. */
 export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);

@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Screen } from './screen.ts';
 
-/** Overrides single-key shortcuts. Returns a function that restores them. */
+/** Overrides single-key shortcuts. Returns a function that removes the overrides. */
 export function takeKeys(screen: StoreApi<Screen>, taken: Screen['keys']): () => void {
   screen.setState(({ keys }) => ({ keys: { ...keys, ...taken } }));
   return () =>

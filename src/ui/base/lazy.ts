@@ -9,7 +9,7 @@ export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/** The cache key for a lazy-loaded module. Its text varies by language and by kind of value, such as rupees. */
+/** A lazy-loaded module is cached per language and kind of value (e.g. rupees), as its text depends on both. */
 const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
 
 function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {

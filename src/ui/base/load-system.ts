@@ -40,7 +40,7 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  // Base the warning about unusable parts on the original case study: a variant may omit parts on purpose.
+  // Check the original case study for unusable parts, since a variant of it may omit parts on purpose.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const system = {

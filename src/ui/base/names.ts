@@ -6,8 +6,7 @@ import type { ShellContext } from './context.ts';
 
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;
-  // Load the display-name code as soon as a scenario other than the guided intro's opens, so that a case study never
-  // shows raw ids.
+  // Load display names for any scenario but the guided intro's, so that a case study never shows raw ids.
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {

@@ -13,8 +13,8 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * The payment amounts offered to the user. The smallest fits within one replica's share of a split balance, and the
- * largest exceeds a card terminal's offline limit.
+ * Payment amounts offered. The smallest fits one replica's escrow share; the largest exceeds a card terminal's offline
+ * limit.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
@@ -22,8 +22,8 @@ const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
 /**
- * For the first two clients, the index of the preselected payment amount. The amounts differ so that, if both clients
- * pay during a partition, the two sides end up with different balances.
+ * Indexes of the first two clients' default payment amounts. They differ, so that paying on both sides of a partition
+ * gives different balances.
  */
 const FIRST = [4, 3];
 
@@ -58,10 +58,7 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/**
- * Picks one of the money transfers offered to a client, and returns its index. Without a valid choice by the user,
- * picks the second, or the first if there is only one.
- */
+/** The index of the money transfer selected for a client: the user's choice if valid, else the second (or only) one. */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -70,8 +67,8 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
- * The amount shown on a client's pay button. In the side-by-side view, unless the user chose an amount, it is capped at
- * the balance, so that the payment is not declined.
+ * The amount on a client's pay button. In the side-by-side view, the default amount is capped at the balance so that
+ * the payment is not declined.
  */
 export function offeredAmount(
   { store, frame }: AppView,

@@ -7,7 +7,7 @@ export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) 
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
   const name = useModeName(mode);
-  // Hide the switch if it is on but there is no other mode to show, unless it has focus.
+  // Focus is tracked so that the switch never disappears while it is focused.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
   return (

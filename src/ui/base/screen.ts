@@ -14,7 +14,7 @@ export interface FaultSelection {
 export interface Screen {
   /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
   readonly amounts: Readonly<Record<string, number>>;
-  /** The case study's selectable views. Each shows one key of one service, and may set the amounts clients can send. */
+  /** The views that the user can pick from in a case study. Each shows one key of one service. */
   readonly views?: readonly View[] | undefined;
   /** Prices edited by the user, keyed by case study name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
@@ -25,8 +25,8 @@ export interface Screen {
   /** The ids of the two clients whose cards are shown. An empty string selects the default client. */
   readonly cards: readonly [first: string, second: string];
   /**
-   * The client whose payment the user chose to trace, until a newer payment starts. `since` is the id of the newest
-   * payment at the time of the choice.
+   * The client whose payment the user chose to follow. The choice expires when a payment newer than the id `since`
+   * starts.
    */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
@@ -53,8 +53,8 @@ export interface Screen {
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /**
-   * False while a lesson's prediction question, in this step or the next, is unanswered. While false, the map must not
-   * give the answer away.
+   * False while this lesson step or the next has an unanswered prediction question, whose answer the map must not give
+   * away.
    */
   readonly betSettled: boolean;
   /** Duration in microseconds of the storm (a draggable area of message loss) being placed on the map, or null. */

@@ -92,8 +92,8 @@ function relinkSoon(): void {
 }
 
 /**
- * Makes only the first visible use of each glossary term a link, per page, dialog or details element. Edits the DOM
- * directly to avoid re-renders and screen reader announcements.
+ * Links only the first visible use of each glossary term in a page, dialog or details element. Edits the DOM directly,
+ * to avoid re-renders and screen reader announcements.
  */
 function relink(): void {
   isDue = false;
@@ -111,8 +111,8 @@ function relink(): void {
 }
 
 /**
- * True if this occurrence of a glossary term is visible. A glossary heading always counts as visible, and so does a
- * link in Safari before 17.4, which lacks `checkVisibility`.
+ * True if a glossary link is visible. Assumed true for headings, and in Safari before 17.4, which lacks
+ * `checkVisibility`.
  */
 const isShown = (one: HTMLElement): boolean =>
   one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

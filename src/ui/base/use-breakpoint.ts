@@ -12,6 +12,6 @@ export function useBreakpoint(name: keyof typeof BREAKPOINTS): boolean {
     [name],
   );
   const matches = () => matchMedia(BREAKPOINTS[name]).matches;
-  // The first frame is rendered during the build, where there is no window.
+  // The server snapshot is `false`: the page is prerendered at build time, without a window.
   return useSyncExternalStore(subscribe, matches, () => false);
 }

@@ -1,7 +1,7 @@
 import type { DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 
-/** Formats a key's value: the text items in `shown` if there are any, otherwise the number `sees`. */
+/** Formats a key's value: the text in `shown` if it has any, or else the numeric value, `sees`. */
 export function displayValueText(
   { outcome }: Messages,
   shown: DisplayValue | null,
@@ -11,6 +11,6 @@ export function displayValueText(
   return text === '' ? outcome.sees({ sees }) : text;
 }
 
-/** Formats a value for a label on the map: the text in `shown` if there is any, or else the number `sees`. */
+/** The text of a replica's map label: `shown` if it is non-empty, otherwise the numeric value `sees`. */
 export const signText = (words: Messages, shown: DisplayValue | null, sees: number): string =>
   shown?.items.some((item) => item !== '') ? words.map.brief(shown) : words.outcome.sees({ sees });

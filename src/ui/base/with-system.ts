@@ -8,8 +8,8 @@ import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
 /**
- * True if the scenario may have a case study to load. A custom scenario that defines `keys` counts, because it may
- * reuse the controls of a similar built-in case study.
+ * True if the scenario may have a case study to load. That includes a custom scenario with `keys`, which may borrow a
+ * built-in case study's controls.
  */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'

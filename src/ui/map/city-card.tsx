@@ -133,7 +133,7 @@ export function CityCard({
       aria-label={sign.name}
       onPointerDown={(event) => event.stopPropagation()}
       onBlur={({ relatedTarget }) => {
-        // After a touch, the emulated mousedown focuses the tapped value label; that must not close the popup.
+        // Stay open if focus moves to this city's own label, as it does on the mousedown that follows a tap.
         const own = relatedTarget?.closest(`[data-host="${sign.host}"]`) ?? null;
         if (relatedTarget && !own && !all.current?.contains(relatedTarget)) onDone();
       }}

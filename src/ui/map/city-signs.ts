@@ -31,10 +31,7 @@ export function citySigns(
   });
 }
 
-/**
- * The value to show on a label shared by several replicas, or "differ" if they disagree. `room` is the text that sets
- * the label's width.
- */
+/** The value on a label shared by several replicas, or "differ". The label is sized to fit the text `room`. */
 function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],
@@ -54,8 +51,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // The replicas share one map label. For its value, prefer replicas that store data over payment coordinators
-  // (`isFlow`), then prefer replicas of the displayed service.
+  // Choose whose value the shared label shows: prefer replicas that store data (not payment coordinators), then those
+  // of the displayed service.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);
@@ -81,7 +78,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     ...(copies[0]?.tagRoom !== undefined && { tagRoom: copies[0].tagRoom }),
     stale: copies.some(({ stale }) => stale),
     label: words.map.city({
-      // Start the accessible name with the text that is visible on the label.
+      // For accessibility, the screen-reader label must start with the visible text.
       place: `${name}: ${[shown.value, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
       copies: copies.length,
       tellings: copies.map(({ label: description }) => description).join('. '),

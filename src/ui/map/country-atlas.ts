@@ -21,8 +21,8 @@ const LEAST_SPAN = 8;
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. A host's city is its site, unless that site's `region` names a network hub (a site without
- * hosts). Then it is the hub.
+ * Groups hosts by city. The city is the host's site or, if the site's `region` names a hub (a site without hosts), that
+ * hub.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
@@ -53,8 +53,8 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
   /**
-   * The map node where a site's links end: normally its first host. It is the site's own node if the site has no hosts,
-   * or if several hosts share that node.
+   * The map node where a site's links end: normally its first host. A site with no hosts, or with several that share
+   * its node, uses its own node.
    */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
@@ -141,7 +141,7 @@ function cablesOf(
     const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
-    // A link with a `medium` is a satellite link. On a phone, bend it further to clear the hosts and clients.
+    // On a phone, bend a satellite link (one with a `medium`) further, to clear the hosts and clients.
     const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
   });

@@ -4,7 +4,7 @@ import { isInMetro } from '../text/map-choice.ts';
 
 type Places = Readonly<Record<string, LonLat>>;
 
-/** A distant host is drawn this far outside the area of the city's own hosts, as a fraction of that area's radius. */
+/** The gap between a distant host and the area of the city's own hosts, as a fraction of the area's radius. */
 const BEYOND = 0.3;
 /** The minimum gap between two distant hosts drawn at the edge of a city map, as a fraction of the city's radius. */
 const APART = 0.35;

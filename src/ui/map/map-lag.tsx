@@ -4,7 +4,7 @@ import type { Point } from '../../render/geometry.ts';
 import type { SignBox } from '../../render/layout.ts';
 import type { SignModel } from '../../render/map-model.ts';
 
-/** A ring around a follower's node, which closes clockwise as its replication lag grows. */
+/** A ring around a follower's node. It fills clockwise as the replication lag grows. */
 export function LagRing({ at, unit, lag }: { at: Point; unit: number; lag: number }) {
   const ring = { r: 0.85 * unit, pathLength: 1, strokeDasharray: `${lag} 1` };
   return (

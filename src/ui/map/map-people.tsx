@@ -39,7 +39,7 @@ export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: re
   });
 }
 
-/** Draws the clients' map pins, each in the shape (disc or rounded square) shown on that client's card. */
+/** Draws the clients' map pins. Each has the shape (disc or rounded square) shown in its client's panel. */
 export function MapPeople({
   layout,
   people,

@@ -116,14 +116,14 @@ export const previewOf = (
   };
 };
 
-/** Adds to each partition side the map's junction nodes (sites without hosts) that lie between its replicas. */
+/** Adds each map node without a replica, such as a junction, to the partition side that it is connected to. */
 export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   layout: MapLayout,
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Extends each side of a partition with its connected nodes that hold no replica, to help place its label. */
+/** Extends each partition side with its connected nodes that hold no replica, to help place its label. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
@@ -146,7 +146,7 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
     return curve ? [pointOnCable(curve, where)] : [];
   });
 
-/** The hosts that the `focused` host cannot send to: those across a partition, plus those that `deafTo` returns. */
+/** The hosts that `focused` cannot send to, because of a partition or because `deafTo` lists them. */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,

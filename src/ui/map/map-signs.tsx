@@ -274,8 +274,7 @@ export function LeaderTag(props: {
   const text = box.flag.width > h ? props.text : undefined;
   const wanted = tagWidth(layout, text);
   const width = Math.min(box.flag.width, wanted);
-  // The leader badge may be narrower than the space reserved for it. If that space is left of the replica's value
-  // label, right-align the badge so that it stays next to the label.
+  // If the badge sits left of the replica's label, right-align it in its space so that it stays next to the label.
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (

@@ -90,10 +90,7 @@ export interface MapStageProps {
    */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
-  /**
-   * Returns the action to offer when the user taps a client on the map. Clients are draggable buttons only if `onCarry`
-   * is set.
-   */
+  /** Returns the action to offer when the user taps a client on the map. Needs `onCarry` to be set. */
   readonly personAction?: (client: string) => MapAction | null;
   readonly onPerson?: (client: string) => void;
   readonly onCarry?: ((client: string, host: string) => void) | undefined;
@@ -121,7 +118,7 @@ export interface MapLayers {
   readonly onCables: (layout: MapLayout) => ReactNode;
   readonly onSigns: (layout: MapLayout) => ReactNode;
   readonly above: (layout: MapLayout) => ReactNode;
-  /** The hosts that a block fault stops `host` from reaching. Cut links do not count. */
+  /** The hosts that `host` cannot reach because of a `block` fault, as opposed to a cut link. */
   readonly deafTo: (host: string) => readonly string[];
   /** Returns the layout with moved clients at their new hosts. `moved` maps client -> host. */
   readonly roamed: (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;

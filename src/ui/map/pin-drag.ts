@@ -4,7 +4,7 @@ import type { MapLayout } from '../../render/layout.ts';
 import type { DraggedPin, PinDragOptions } from './use-pin-drag.ts';
 import { positionIn } from './use-stroke.ts';
 
-/** A press becomes a drag after `SLACK` pixels. The drag must end within `REACH_UNITS` drawing units of a target. */
+/** A press becomes a drag after `SLACK` pixels. A drop snaps to a host within `REACH_UNITS` map units. */
 const SLACK = 6;
 const REACH_UNITS = 2.6;
 

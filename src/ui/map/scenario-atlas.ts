@@ -34,7 +34,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     const at = hosts[id] ?? [0, 0];
     if (isAtHome(id, at) && MUMBAI.signs[id]) return MUMBAI.signs[id];
     const { wide } = signOn(at[0] <= middle);
-    // On a phone, put a distant host's label below its node. A label at the side takes a quarter of the map's width.
+    // On a phone, put a distant host's label below it: at the side, it would take a quarter of the width.
     return { wide, phone: far[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>

@@ -57,7 +57,7 @@ export function useAtlas(scenario: Scenario): SignedAtlas {
   const atlasOf = map.now();
   const [, setFetched] = useState<AtlasOf | null>(null);
   useEffect(() => {
-    // If the map layout failed to load, show only sea. The load is retried with the next run.
+    // Load the map layout code if it is missing. If that fails, the map shows only sea.
     if (!atlasOf)
       map
         .load()

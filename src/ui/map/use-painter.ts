@@ -1,6 +1,6 @@
 /**
- * Paints the messages, and the line that the user drags to cut links, on a canvas. Uses its own animation loop, so that
- * React does not render on every frame.
+ * Paints in-flight messages and the user's link-cutting line on a canvas. Has its own animation loop, to avoid a React
+ * render per frame.
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
@@ -55,10 +55,7 @@ interface PainterInput {
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/**
- * The gap in a cut link widens to fit the cross that marks a lost message. It stays wide for this long, to avoid
- * flicker.
- */
+/** How long the drawn gap in a cut link stays widened for a lost message's cross. Prevents flicker. */
 const GAP_STAYS_MS = 2000;
 
 const cleared = (

@@ -109,7 +109,7 @@ export function momentText(
   return `${text.moment[fate](params)} ${text.moment.next(params)}`;
 }
 
-/** Explains how a partition caused a violation: by a dropped message, or a replica that could not send. */
+/** Explains how a partition caused a violation: a message was dropped, or a replica could not send it. */
 function cutText(
   { cause: text }: ProofMessages,
   evidence: EvidenceContext,

@@ -7,7 +7,7 @@ import { operationsWithReplies } from '../text/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];
-  /** Orders the chains: the history index of this chain's first completion or last invocation, whichever is earlier. */
+  /** Sort key: the history index of the chain's first completion or its last invocation, whichever is earlier. */
   readonly at: number;
 }
 

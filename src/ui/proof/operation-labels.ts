@@ -1,4 +1,4 @@
-/** Labels each operation in a proof with its client's name. Adds the amount and time only if ambiguous. */
+/** Labels a proof's operations by client, adding the amount or time where needed to tell them apart. */
 import type { OperationRecord } from '../../engine/index.ts';
 import type { OperationLabel } from '../../i18n/proof/en.ts';
 import { amountAsked, changeVerb } from '../text/phone-text.ts';

@@ -3,8 +3,8 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
   /**
-   * The operation's role in a violation's proof. The `misled` operation got the wrong reply: to explain that reply, it
-   * would have to come both before and after the `clash` operation.
+   * The operation's role in a violation's proof. `misled` got the wrong reply, which would be right only if it ran both
+   * before and after `clash`.
    */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }
@@ -57,7 +57,7 @@ interface Drawn {
   readonly bar: Omit<PictureBar, 'row'>;
 }
 
-/** Builds the diagram with one row per client, in order of first operation. `arrows` index into `drawn`. */
+/** Builds the diagram, one row per client. Each arrow's `from` and `to` are indices into `drawn`. */
 export function buildProofDiagram(
   drawn: readonly Drawn[],
   arrows: readonly ProofArrow[],

@@ -79,8 +79,8 @@ function barText({ bar }: ProofMessages, one: OperationRecord): string {
 }
 
 /**
- * Returns a function that gives an event's position in time order. At equal times, the interventions (`moments`) come
- * first, and operations follow in history order.
+ * Returns a lookup of each event's rank in time order. On a tie, interventions (`moments`) come first, then operations
+ * in history order.
  */
 function positionsOf(
   operations: readonly OperationRecord[],
@@ -97,7 +97,7 @@ function positionsOf(
   return (time, index = -1) => (time === Infinity ? Infinity : order.indexOf(key(time, index)));
 }
 
-/** Returns the interval during which the links behind a violation were cut, or null if no cut caused it. */
+/** The interval during which the links that caused a violation were cut. Null if no cut caused it. */
 function cutAround(
   evidence: EvidenceContext,
   violation: FoundViolation,

@@ -81,8 +81,8 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
 }
 
 /**
- * Builds the proof of a violation. It first tries a short proof from three operations: the stale read, the write that
- * it missed, and the write that it saw. If that fails, it explains the whole violation.
+ * Builds the proof of a violation. Prefers a short proof from just the stale read, the write that it missed and the
+ * write that it saw.
  */
 function explained({ operations }: EvidenceContext, violation: FoundViolation): Explained {
   const { reader, missed } = violation.cause;
@@ -94,8 +94,8 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
 }
 
 /**
- * Uses the proof's steps to turn a generic `order` violation into a more specific kind: `fork`, `stale` or `backwards`.
- * The checker that runs during the simulation cannot always tell these apart.
+ * Uses the proof to refine a generic `order` violation into `fork`, `stale` or `backwards`, which the online checker
+ * cannot always tell apart.
  */
 function reclassify(
   violation: FoundViolation,

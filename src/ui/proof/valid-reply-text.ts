@@ -19,8 +19,8 @@ export function validReplyText(
 }
 
 /**
- * Finds an update whose value the violating operation could validly have returned: the last one to complete before that
- * operation began. Returns null if this is not certain.
+ * Finds the update that a stale read should have seen: the newest one completed before the read began. Null if that is
+ * uncertain.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],
@@ -33,7 +33,7 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // Blind writes cannot be ordered among the versions, so after one it is unknown which version is the newest.
+  // The newest version cannot be determined after a blind write, which does not say what it replaced.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {

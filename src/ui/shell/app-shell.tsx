@@ -69,10 +69,7 @@ function TermPlace() {
 const loadBugBanner: Load<ComponentType> = async () =>
   (await import('../page/bug-banner/bug-banner.tsx')).BugBanner;
 
-/**
- * Lazy-loads the banner about injected bugs. It is needed if a bug is enabled, or in a comparison, where another run
- * may have one.
- */
+/** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
 function BugBannerSlot() {
   const wanted = useApp(
     ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
@@ -186,7 +183,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
   const { still, wordless } = useShell();
   const beat = useApp((state) => state.openingStep);
   const rewinding = useApp((state) => state.rewinding);
-  // A non-modal panel covers the side column, so nothing in that column may take focus.
+  // While a non-modal panel covers the side column, nothing in that column may take focus.
   const covered = useApp(({ panel }) => isModeless(panel));
   const revealed = useApp(useShallow(revealedParts));
   const replaying = useApp((state) => state.replaying);

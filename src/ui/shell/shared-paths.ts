@@ -7,7 +7,7 @@ const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
 /** Replaces repeated SVG paths with <use> references. `part` goes into their ids to keep them unique. */
 export function sharePaths(markup: string, part: number): string {
-  // The shared path definitions are stored in the map's `<svg>`, so markup without a map is returned unchanged.
+  // The shared definitions go inside the map's `<svg>`, so nothing can be shared without a map.
   if (!MAP.test(markup)) return markup;
   const times = new Map<string, number>();
   for (const [, , d = ''] of markup.matchAll(PATH)) times.set(d, (times.get(d) ?? 0) + 1);

@@ -127,7 +127,7 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // Once client Ravi's payment has succeeded, the caption reports it instead of client Asha's refused one.
+  // Once Ravi's payment succeeds, describe it instead of Asha's refused payment.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };

@@ -37,7 +37,7 @@ export function requestsIn(
   });
 }
 
-/** The per-second summaries of about the last `RECENT` seconds. Idle seconds have none. */
+/** The summaries of roughly the last `RECENT` seconds, one for each second that had any activity. */
 export const recentSeconds = ({ seconds, time }: Metrics): SecondSummary[] =>
   seconds.slice(-RECENT - 1).filter(({ at }) => at + SECOND > time - RECENT * SECOND);
 

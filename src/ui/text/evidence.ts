@@ -24,8 +24,8 @@ export function rivalsAmong(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
   /**
-   * The payments blamed for a violation, grouped by the version id that they read. A group may mix wallets, because
-   * every wallet starts with the same version id.
+   * The payments blamed for a violation, by the id of the version that they read. The initial version's id is the same
+   * for all wallets, so a group may mix wallets.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {
@@ -58,7 +58,7 @@ export function clientName(
   return personName(words, scenario.clients[operation.client]?.id ?? '');
 }
 
-/** A version's value in rupees as reported by a reply, never computed from the request. Null if no reply gave it. */
+/** The balance of a version, taken from a reply that reported it. Null if no reply did. */
 export function dataOf({ operations }: EvidenceContext, version: number): number | null {
   const writer = operations.get(version);
   if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;

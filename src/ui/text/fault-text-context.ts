@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names a client's location when it is connected to `host`. Returns the host's name, or the client's home if `host` is
- * its default host and lies at another site.
+ * Names the place where a client is shown while connected to `host`. Normally that is the host, but it is the client's
+ * home if `host` is its default host and is at another site.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

@@ -57,7 +57,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** The title of the chart of lagging replicas. If the service has several kinds of data, it says that all are counted. */
+/** The title of the lagging-replicas chart. Notes that all kinds of data count, if there are several. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

@@ -23,7 +23,7 @@ export interface FlowWords {
 const lookUp = ({ text, scenario }: FlowWords, key: string): string | undefined =>
   Object.hasOwn(text, key) ? fillInSettings(text[key], scenario) : undefined;
 
-/** Names the interactive clients that use this key or, if there are none, the key itself. */
+/** A display name for the key's owner: the interactive clients that use it, or else the key's own name. */
 export function ownerOf(
   { words, scenario }: Pick<FlowWords, 'words' | 'scenario'>,
   key: Key,
@@ -130,8 +130,8 @@ export function callName(
 }
 
 /**
- * Returns the effect to display for a call between services. For an `undo` or `settle` (commit) call, `effect`
- * describes the step being undone or committed, so it needs converting.
+ * Whether the call itself took effect. For an `undo` or `settle` (commit) call, the `effect` field instead describes
+ * the earlier step being undone or committed.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -154,7 +154,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // A call with an overdue reply is marked as pending, unless it took effect and will not be retried.
+  // The mark for an overdue reply: pending, unless the call took effect and will not be retried.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {

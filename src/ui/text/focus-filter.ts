@@ -20,8 +20,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // Keep only the displayed service's replicas in this log line. The line has no per-replica counts, so assume one
-    // event per replica.
+    // Drop other services' replicas from this log line. Its new count assumes one event per replica.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

@@ -37,7 +37,7 @@ export function nodesOf({ sites, hosts }: Scenario): Record<string, LonLat> {
   );
 }
 
-/** Cables are drawn to only one node per site. This maps each of a site's other hosts to that node. */
+/** Cables are drawn to only one node per site. Maps each of the site's other hosts to that node. */
 export function besideOf(
   { hosts }: Scenario,
   nodeAt: (site: string) => string,

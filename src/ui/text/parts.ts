@@ -92,8 +92,8 @@ export class SentenceParts {
   }
 
   /**
-   * Names operation `id` in a line of the event log. Background operations get a generic name if the line merges
-   * several events.
+   * The event log's name for operation `id`. A background operation gets a generic name if the line merges several
+   * events.
    */
   what(id: OperationId, none: string = this.context.inside.feed.whose.unnamed): string {
     const record = this.record(id);

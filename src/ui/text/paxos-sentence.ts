@@ -2,7 +2,7 @@ import type { Happening } from '../../engine/index.ts';
 import type { Ballot, PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
-/** Formats a Paxos ballot as "number.proposer", which preserves its order, e.g. "2902.04" for the fourth replica. */
+/** Formats a Paxos ballot as a sortable decimal: "2902.04" is number 2902 from the fourth replica. */
 export const ballotNumber = ([number, proposer]: Ballot): string =>
   `${number}.${String(proposer + 1).padStart(2, '0')}`;
 

@@ -33,7 +33,7 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null if the reply has none. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // If a key is named `<service>:<key>` and holds a list, it is a log of forwarded payments, not a balance.
+  // A `<service>:<key>` key that holds a list is a log of forwarded payments, so it has no balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;

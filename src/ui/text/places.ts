@@ -9,10 +9,7 @@ import { placeName } from '../../i18n/names.ts';
 export interface Places {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostAt: (slot: number) => string | null;
-  /**
-   * Returns the host of a service's replica `id`. The service is identified by `slot`, the scenario-wide index of any
-   * of its replicas.
-   */
+  /** The host of replica `id` within the same service as the replica whose scenario-wide index is `slot`. */
   readonly hostOf: (slot: number, id: number) => string | null;
   readonly nameOf: (host: string | null) => string;
 }

@@ -60,7 +60,7 @@ export const thingName = (
   path: string,
 ): string => thingAt({ words, says: editorText }, path, namesIn(draft));
 
-/** If `path` points to an operation's argument (`change.fields`), returns the key of its label; else null. */
+/** If `path` points to an operation's argument, returns the translation key of its label. Otherwise null. */
 function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
   const name = /\.change\.fields\.(\w+)$/.exec(path)?.[1];
   if (name === undefined) return null;
@@ -69,8 +69,8 @@ function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
 }
 
 /**
- * Returns a readable name for the scenario field at `path`, for use in an error message. It combines the item (a link,
- * say) with the field's label in the editor, and falls back to the item alone or to the raw path.
+ * A readable name for the scenario field at `path`, for error messages: the item (such as a link) plus the field's
+ * label. Falls back to the item alone, then to the path.
  */
 function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
   const { says: editorText } = context;

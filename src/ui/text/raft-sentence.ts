@@ -35,8 +35,7 @@ export function raftSentence(
         other: parts.replica(happening.to),
       });
     case 'appended': {
-      // If no client wrote the entry, it is either data carried over from the previous mode (negative id) or a leader's
-      // no-op.
+      // An entry that no client wrote is data from the previous mode (negative id) or a leader's no-op.
       const what = parts.what(happening.id, happening.id < 0 ? whose.brought : whose.noOp);
       return text.appended({ place, what, index: happening.index });
     }

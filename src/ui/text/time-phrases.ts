@@ -136,7 +136,7 @@ function interventionDifference(
       (intervention.kind === 'invoke') === asked;
     const more = there.filter(counts);
     if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
-    // Find the current run's interventions that the branch lacks, up to the time that the branch reached (`until`).
+    // The current run's interventions that the branch lacks, ignoring those after the branch's end (`until`).
     const less = here.filter((intervention) => intervention.at <= until && counts(intervention));
     if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
     const [far] = moved

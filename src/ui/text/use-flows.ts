@@ -1,4 +1,4 @@
-/** Lazy-loads the texts for multi-step transactions (`Flow`), summed values, multiple services and queues. */
+/** Lazy-loads text that only some runs need: multi-step payments, summed values, queues, several services. */
 import { useMemo } from 'react';
 import type { Trail, Language } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
@@ -23,10 +23,7 @@ function isWanted({ scenario, slice }: State): boolean {
 
 const NO_TEXT = {};
 
-/**
- * Returns the lazy-loaded texts for multi-step payments, summed values, queues and multiple services. Returns null
- * until they have loaded, and in runs that have none of these.
- */
+/** Lazy-loaded text for multi-step payments and similar features. Null while loading or if the run has none. */
 export function useFlowWords() {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);

@@ -3,7 +3,7 @@
  * for that lock. Without Web Locks, only a timeout detects it.
  */
 
-/** The message that a worker posts once it holds its Web Lock. It is hidden from other message listeners. */
+/** A worker posts this once it holds its Web Lock. The page's other message listeners never see it. */
 const HELD = 'held';
 
 /** Returns a random lock name, because lock names are shared by all tabs. */
@@ -30,7 +30,7 @@ export function closeWorker(worker: Worker): void {
 
 /** Called in the page: dispatches an `error` event on the worker when it dies. */
 export function watchLifeline(worker: Worker, name: string): void {
-  // Closing a worker on purpose releases its Web Lock, which would look like a crash. Suppress its events.
+  // Ignore events from a worker that was closed on purpose, or its exit would look like a crash.
   const suppressIfClosed = (event: Event): void => {
     if (closed.has(worker)) event.stopImmediatePropagation();
   };

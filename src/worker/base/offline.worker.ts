@@ -25,7 +25,7 @@ async function deleteOldCaches(): Promise<void> {
 async function fromCache(request: Request): Promise<Response | undefined> {
   const cache = await caches.open(name);
   const wanted = request.mode === 'navigate' ? self.registration.scope : request;
-  // Ignore Vary: module scripts send an Origin header, and servers mark responses as varying by it.
+  // Ignore Vary, or module scripts would miss the cache: they send an Origin header that responses vary by.
   return cache.match(wanted, { ignoreVary: true, ignoreSearch: true });
 }
 

@@ -31,8 +31,8 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // The page uses a Web Lock to detect a dead worker (lifeline.ts). That lock must be granted before a batch blocks the
-  // event loop, so queue a dummy lock request behind it and wait.
+  // Let the Web Lock that signals this worker is alive (lifeline.ts) be granted before a batch blocks the event loop.
+  // To wait for that, request a dummy lock after it.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

@@ -32,7 +32,7 @@ function open(hear: (message: never) => void, died: (detail: string) => void) {
 
 export const openExaminer: OpenExaminer = open;
 
-/** Starts a batch worker that tracks a run and replies to each request with the run's incident report. */
+/** Starts a worker that follows a run and returns its incident report on request. */
 export const openWatcher: OpenConnection<WatchQuestion, Incident> = open;
 
 export const openTrial: OpenTrial = (question, hear, died) => {

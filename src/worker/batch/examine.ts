@@ -16,10 +16,7 @@ import type {
 
 /** Number of other random seeds on which the answer to a lesson's prediction question is rechecked. */
 const SEEDS = 20;
-/**
- * A lesson's prediction question is rerun with other random seeds to see whether its answer changes. This caps the
- * total simulated µs of those reruns, so a longer run gets fewer seeds.
- */
+/** Cap on the total simulated µs spent rechecking a lesson's answer on other seeds. Longer runs get fewer. */
 const SEEDS_BUDGET = 1_200_000_000;
 
 export type ToExaminer =

@@ -63,10 +63,7 @@ export type CheckFailure = 'unreadable' | 'broke';
 export type FromJudge =
   | {
       readonly kind: 'judged';
-      /**
-       * The histories checked since the previous message. For each verdict, only a limited number of histories is sent
-       * in detail; `counts` includes them all.
-       */
+      /** The histories checked since the previous message, up to a limit per verdict. `counts` has the full totals. */
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
       /**

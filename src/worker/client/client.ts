@@ -111,8 +111,8 @@ export class EngineClient {
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // Keep the old run paused in the worker, so that going back is fast. Drop it if an intervention is pending, since
-    // that would change the run off screen.
+    // Keep the old run paused in the worker, so that returning to it is fast. But drop it if a pending intervention
+    // would change it off screen.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
@@ -130,8 +130,8 @@ export class EngineClient {
   }
 
   /**
-   * Displays a run that was simulated in advance. If the page has already rendered its results (`isShown`), briefly
-   * holds back messages to the worker so that the browser can paint first.
+   * Switches to a run that was simulated in advance. If its results are already on the page (`isShown`), briefly delays
+   * messages to the worker so that the browser can paint first.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
@@ -143,8 +143,8 @@ export class EngineClient {
   }
 
   /**
-   * Asks the worker for the frame at `time`. Returns false if another request is still pending. With `sought` (a seek),
-   * the worker must send exactly that frame; otherwise it may send an earlier one.
+   * Requests the frame at `time`, or returns false if another request is pending. The worker may send an earlier frame,
+   * unless this is a seek (`sought`).
    */
   ask(time: Micros, sought: boolean): boolean {
     if (this.asking || this.intervening || !this.channel) return false;
@@ -312,8 +312,7 @@ export class EngineClient {
         this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // Ignore frames while a run loads, since they may answer an old request from before the run was paused and
-        // resumed.
+        // Ignore frames during a load: they may answer a request made before the run was paused and resumed.
         if (this.loading) return;
         if (slice) this.listener.onSlice(slice);
         this.onFrameMessage(current, message);

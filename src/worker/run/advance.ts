@@ -1,7 +1,4 @@
-/**
- * Advances a simulation. Each intervention is added just before it is due, so that a clone contains no future
- * interventions.
- */
+/** Advances a simulation, adding each intervention only when it is due, so that clones hold no future ones. */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

@@ -1,4 +1,4 @@
-/** Computes extra map data: the values of services other than the displayed one, and each host's net change to a key. */
+/** Computes extra map data, such as the values held by other services and each host's contribution to a counter. */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
@@ -80,8 +80,8 @@ function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
 }
 
 /**
- * Computes the per-host details that the map shows, such as which writes each host lacks. `looked` is the service and
- * key being viewed, and `asked` holds the operations on them.
+ * Computes the map's per-host details, such as which writes each host lacks. `looked` is the key being viewed, and
+ * `asked` lists its operations.
  */
 export function holdingsOf(
   simulation: Simulation,

@@ -45,10 +45,7 @@ export class Horizon {
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /**
-   * Restarts the search for moments at which playback should slow down, from the simulation's current time. Later
-   * moments that were already recorded are discarded.
-   */
+  /** Discards the slow-motion moments found after the simulation's current time, and searches again from there. */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
     this.userMoments.dropAfter(now);

@@ -54,8 +54,8 @@ export class Keyframes {
   }
 
   /**
-   * Saves a snapshot (keyframe) of `simulation` if it has processed enough events since the last one. `beforeMs` is the
-   * wall-clock time at the call. Returns the wall-clock time when it is done.
+   * Saves a snapshot of `simulation` if enough events have passed since the last. Takes the current wall-clock time
+   * (`beforeMs`) and returns the time after saving.
    */
   offer(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
     const last = this.keyframes.at(-1);

@@ -1,4 +1,4 @@
-/** The worker's inbox. When a message needs the full engine, all messages are queued until it has loaded. */
+/** The worker's inbox. Once a message needs the lazy-loaded full engine, all messages are queued until it has loaded. */
 import {
   composeSimulation,
   interventionNeedsFullEngine,
@@ -26,8 +26,8 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   const handle = serve({
     ...ports,
     createSimulation: (run) => {
-      // Use the full engine if it has loaded. The Raft-only engine below gives the same results but lacks some
-      // interventions.
+      // Until the full engine has loaded, use the Raft-only one. It gives the same results but does not support every
+      // intervention.
       if (fullEngine) return fullEngine(run);
       const scenario = plainRaft(run);
       if (!scenario) throw new Error('this run needs more of the engine than is here');

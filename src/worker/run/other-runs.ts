@@ -1,7 +1,4 @@
-/**
- * Caches the extra simulations for metrics that compare the current run with another mode or preset. They are restarted
- * when the user rewinds.
- */
+/** Caches the runs in other modes or presets that some metrics compare against. Rewinding restarts them. */
 import type { Simulation } from '../../engine/index.ts';
 import {
   isObserved,
@@ -19,8 +16,8 @@ export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
   /**
-   * Advances the alternative runs that `readings` need to the time of `simulation`, and drops unused ones. An
-   * alternative run is the same run under another mode or strategy.
+   * Some metrics (`readings`) need the same run under another mode or settings preset. Advances those runs to the time
+   * of `simulation`, and drops unused ones.
    */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();

@@ -44,16 +44,16 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Test only each replica's last update: if `known` has it, it has the earlier ones too. Those could falsely look
-    // missing if they cancel out, like an add and a remove.
+    // Test only each replica's last update, which includes its earlier ones. An earlier one could wrongly look missing,
+    // e.g. an add that a later remove cancelled.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
 }
 
 /**
- * Finds by binary search the first update for which `isMissed` is true. This works because each update includes the
- * earlier ones, so once one is missed, all later ones are missed too.
+ * Binary search for the first missed update. Each update includes the earlier ones, so all updates after a missed one
+ * are missed too.
  */
 function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
   let [from, to] = [0, all.length - 1];

@@ -113,7 +113,7 @@ function missingVersions(simulation: Simulation, key: Key): Misses {
   return ({ id }) => missedBy(simulation, id, living).length > 0;
 }
 
-/** Cache for `isLacking`, keyed by value identity, which is stable across frames. Merging a long text is slow. */
+/** Caches `isLacking`, because merging a long text is slow. `Value` objects persist across frames. */
 const known = new WeakMap<Value, WeakMap<Value, boolean>>();
 
 function isLacking(value: Value, other: Value, lacks: (value: Value, other: Value) => boolean) {
@@ -126,8 +126,8 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
 }
 
 /**
- * Returns a test of whether a replica's CRDT value is stale. Some updates are always in flight, so a replica counts as
- * stale only if it lacks an update that is held on another side of a partition.
+ * Returns a predicate for stale CRDT replicas: those that lack an update from another side of a partition. Other
+ * missing updates do not count, since some are always in flight.
  */
 function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);

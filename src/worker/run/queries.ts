@@ -16,7 +16,7 @@ import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.t
 const SEARCHED: Micros = 60_000_000;
 /** When looking for the next event to step to, the search simulates ahead in chunks of this length. */
 const LOOK_EVERY: Micros = 250_000;
-/** How many ms of real time the worker spends simulating a branch for comparison before it yields to other work. */
+/** The worker yields to other work after simulating a compared branch for this long, in real time. */
 const HALT_MS = 4;
 
 type Report = (found: RunQueryResult) => void;

@@ -1,7 +1,6 @@
 /**
- * Hosts one run: produces frames for any time and records interventions. It keeps two simulations: `shown` is at the
- * last frame, and `scout` runs ahead and saves keyframes. It has no messaging or clock of its own, so it also runs in
- * Node.
+ * Serves frames of one run and records interventions. `shown` is the simulation at the last frame; `scout` runs ahead
+ * to save keyframes. Has no messaging or clock, so it also runs in Node.
  */
 import {
   isSameExceptInterventions,
@@ -44,23 +43,20 @@ export interface HostPorts {
   readonly wallMs: () => number;
 }
 
-/**
- * Step size for simulating ahead. It is shorter than any network hop, so that no message is sent and delivered within
- * one step.
- */
+/** Step size for simulating ahead. Shorter than any network hop, so that every message is seen in flight. */
 export const STRIDE: Micros = 5_000;
 /** How far ahead of the playhead the worker simulates at full priority, to have frames ready if playback speeds up. */
 const SOON: Micros = 1_000_000;
 /**
- * Fraction of the worker's time spent simulating further ahead than `SOON`. Kept small to leave CPU for rendering and
- * side-by-side runs.
+ * Beyond `SOON`, the worker simulates for only this fraction of its time, to leave CPU for rendering and side-by-side
+ * runs.
  */
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
 /**
- * To save memory, the displayed simulation is replaced after this many new operations by a fresh clone of a keyframe,
- * which shares the keyframe's history.
+ * After this many new operations, the displayed simulation is cloned afresh from a keyframe. The clone shares the
+ * keyframe's history, which saves memory.
  */
 const WORTH_SHARING = 5000;
 
@@ -143,8 +139,7 @@ export class RunHost {
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Simulate at full priority up to `soon`, then at low priority up to `target`. `frontier` is the furthest time
-    // played so far.
+    // Simulating up to `soon` is urgent, and the rest is not. `frontier` is the furthest time played so far.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -323,10 +318,7 @@ export class RunHost {
     this.restartHorizon();
   }
 
-  /**
-   * Replaces the run's interventions. The old and new lists are identical up to the time `same`, so results up to then
-   * are kept.
-   */
+  /** Replaces the run's interventions. The old and new lists agree up to time `same`, so results up to then are kept. */
   private replayed(
     interventions: Run['interventions'],
     same: Micros,
@@ -377,7 +369,7 @@ export class RunHost {
     return { refusal, checkpoint: this.checkpoint };
   }
 
-  /** Saves the current run as a branch if it was played beyond `now` or has later interventions. */
+  /** Saves the run as a branch if it was played past `now` or has later interventions. */
   private fork(now: Micros, leftAt = now): void {
     const ends = now < this.frontier || this.run.interventions.some(({ at }) => at > now);
     if (ends) this.leaveBranch(leftAt);
@@ -391,8 +383,7 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // A clone shares the keyframe's operation history. To save memory, clone again once the displayed simulation would
-    // hold many operations of its own.
+    // A clone shares its keyframe's history, so re-cloning from a much newer keyframe saves memory.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

@@ -26,7 +26,7 @@ export interface ServePorts {
 
 /** How long, in real milliseconds, the worker simulates ahead of the playhead in one go. */
 const SLICE_MS = 8;
-/** Wall-clock time that the worker may spend simulating towards a requested frame before it replies. */
+/** The most wall-clock time that the worker spends simulating before it answers a request for a frame. */
 const FRAME_MS = 8;
 /** Interval between metrics updates during a seek. A quicker seek sends no update, which avoids chart flicker. */
 const PROGRESS_MS = 125;
@@ -39,7 +39,7 @@ interface HostedRun {
   readonly feed: FeedSender;
   /** Answers the timeline's queries. Created when the first query arrives. */
   scholar?: QueryRunner;
-  /** Wall-clock time of the current seek's last progress report, or else of its start. Undefined if not seeking. */
+  /** Wall-clock time when the current seek started or last reported progress. Undefined if not seeking. */
   progressMs?: number | undefined;
 }
 

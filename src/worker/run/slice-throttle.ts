@@ -10,12 +10,12 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** The interval between run summaries grows by 1 ms for every `OPERATIONS_PER_MS` operations in the run. */
+/** Each time the history grows by this many operations, run summaries are sent 1 ms further apart. */
 const OPERATIONS_PER_MS = 60;
 
 /**
- * The interval in ms between run summaries sent to the page. If the metrics cover only some keys, each summary must
- * rescan the history, so the interval grows as the history does.
+ * Milliseconds between run summaries. If the metrics cover only some keys, each summary rescans the history, so a
+ * longer history gets a longer interval.
  */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);

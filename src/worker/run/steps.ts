@@ -12,7 +12,7 @@ export function faultTimes(intervention: Intervention): readonly Micros[] {
     : [intervention.at];
 }
 
-/** Collects the event times that the timeline can step to. Each `read` returns only the new ones. */
+/** Collects the event times that the user can step to. Each `read` returns those not returned before. */
 export class StepReader {
   private since: Micros = -1;
   private noted = 0;
@@ -44,7 +44,7 @@ export class StepReader {
     const decision = [...answers, ...led];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
-    // With background traffic, presenter view would pause far too often, so pause only for the user's operations.
+    // With background traffic, pause presenter view only for the user's operations; the rest are too many.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
     const narrated = [
       ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),

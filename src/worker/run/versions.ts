@@ -51,7 +51,7 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   return [...living];
 }
 
-/** Returns the writes that `version` is missing: the versions in `living` that it does not descend from. */
+/** The writes in `living` that `version` does not include. */
 export const missedBy = (
   simulation: Simulation,
   version: VersionId,
@@ -72,8 +72,7 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     // Stop early: a version written before `ancestor` began cannot descend from it.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
     if (made.op.f === 'write') return followed(made, wanted);
-    // This update got no reply, so the version it read is unknown. Assume that it descends from `ancestor` if it began
-    // after `ancestor` finished.
+    // This update got no reply, so the version that it read is unknown. Fall back on real-time order.
     if (!made.seen) return followed(made, wanted);
     at = made.seen.id;
   }

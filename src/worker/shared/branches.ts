@@ -27,10 +27,7 @@ export function saveBranch(
   return [...branches.slice(1 - MAX_BRANCHES), { id, name: null, run, leftAt, shownUntil }];
 }
 
-/**
- * Returns the branch for Undo to restore: the timeline that was saved when the `newest` interventions forked the run.
- * Undefined if they did not fork it.
- */
+/** If the `newest` interventions forked the run, returns the branch they replaced, for Undo to restore. */
 export function endedBy(
   newest: readonly Intervention[],
   checkpoint: RunCheckpoint,
@@ -38,7 +35,7 @@ export function endedBy(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // Undo also saves branches. Skip those, which are recognized by containing an undone intervention.
+  // Skip branches that Undo saved. They are the ones that contain an undone intervention.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (one) =>

@@ -23,7 +23,7 @@ export class FeedSender {
   }
 }
 
-/** Rebuilds the event log on the main thread from the worker's deltas. Recreated per run and whenever the log opens. */
+/** Rebuilds the event log from the worker's deltas. Each run, and each opening of the log, gets a new one. */
 export class FeedReceiver {
   private lines = new Map<number, LogEvent>();
 

@@ -16,10 +16,7 @@ export interface Focus {
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly kept: StoredValueKind;
-  /**
-   * True if the key is shown on a public display board, which shows what a read would return instead of the stored
-   * value.
-   */
+  /** True if the key is shown on a public display board. A board shows a read's result, not the stored value. */
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
@@ -27,7 +24,7 @@ export interface Focus {
   readonly isFlow: boolean;
   /** True if the service transfers money from a payer to a payee, in a multi-step transaction. */
   readonly isTransfer: boolean;
-  /** True if another service, such as a card terminal, accesses this key in its multi-step transactions. */
+  /** True if the key is used by another service's multi-step transactions, e.g. a card terminal's. */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly addsUp: boolean;
@@ -143,7 +140,7 @@ export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): 
 const areAllWallets = ({ services }: Scenario): boolean =>
   Object.values(services).every(({ keys }) => keys === undefined);
 
-/** The (service, key) pairs that the user can view. Each service offers one key per kind of value, such as rupees. */
+/** The keys that the user can choose to view: at most one per service and kind of value (e.g. rupees). */
 export const focusOptions = (scenario: Scenario): readonly Focus[] =>
   areAllWallets(scenario) || focusOf(scenario).isTransfer
     ? [focusOf(scenario)]
@@ -180,10 +177,7 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
   });
 }
 
-/**
- * The key that a user-controlled client acts on. The client uses its own key, unless the displayed key holds a
- * different type of value, in which case it uses the displayed key.
- */
+/** The key that a user-controlled client acts on: its own, or the displayed key if that holds another type of value. */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
   if (client.key === undefined || client.workload) return null;

@@ -1,6 +1,6 @@
 /**
- * Packs a map frame into a transferable Float64Array: {time, prefixHash, replicas, flights}, then REPLICA_FIELDS per
- * replica and FLIGHT_FIELDS per message. All are integers; `VOID` means no value.
+ * Packs a map frame into a transferable Float64Array of integers: a header (time, prefixHash, replica and message
+ * counts), then the fields of each replica and each message. `VOID` means no value.
  */
 import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/index.ts';
 
@@ -89,10 +89,7 @@ export interface FlightFrame {
   readonly client: number;
   /** Position in thousandths of the link's length, from its end `a` (on a client's access link, from the client). */
   readonly where: number;
-  /**
-   * The message's direction: 1 towards the link's end `b` (on a client's access link, towards the site), -1 the other
-   * way.
-   */
+  /** 1 if the message moves towards the link's end `b`, or from a client towards its site. Otherwise -1. */
   readonly heading: 1 | -1;
   readonly died: boolean;
   /** Simulated time at which the message was dropped, or 0 if it was not. */

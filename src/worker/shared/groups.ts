@@ -64,7 +64,7 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/** The hosts that may store replicas. With coordinator-only nodes, this excludes the hosts that clients use. */
+/** The hosts that may store replicas. If coordinators are separate, the clients' hosts store none. */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -74,7 +74,7 @@ function storingHosts(scenario: Scenario): readonly string[] {
   return hosts.filter((host) => !asked.has(host));
 }
 
-/** Returns the read and write quorum sizes under `mode`, and whether fallback hosts count (`standIns`). */
+/** Returns the read and write quorum sizes under `mode`, and whether the quorums are sloppy (`standIns`). */
 export function levelsOf(scenario: Scenario, mode: Mode) {
   const service = mainService(scenario);
   const { write, read, quorum } = resolveServiceInMode('', service, mode);
@@ -97,8 +97,8 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
 }
 
 /**
- * Counts how many voters are among `hosts` (`have`) and how many there are in all (`of`). During joint consensus there
- * are two voter groups; the one in which `hosts` is further from a majority is used.
+ * Counts the voters among `hosts` (`have`) and in total (`of`). Under joint consensus, uses the voter group in which
+ * `hosts` is further from a majority.
  */
 export function votesOf(
   deciders: Group['deciders'],
@@ -130,9 +130,7 @@ interface Known {
   /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /**
-   * Whether each of these hosts can serve reads and writes. Null if both simply need a majority of voters, as in Raft.
-   */
+  /** Whether each host can serve reads and writes. Null if they just need a majority, as in Raft. */
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
@@ -151,7 +149,7 @@ export function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/** Returns whether each host can serve reads and writes. A host refuses reads if its data is too stale. */
+/** Whether each host can serve reads and writes. A host refuses reads if its data is too stale. */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -202,14 +200,14 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Sort largest first. The later side wins a tie, so that splitting it leaves the earlier side's pattern unchanged.
+  // Largest first. The later side wins a tie, so that the earlier side keeps its fill pattern if the later one splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
 
 /**
- * Returns the sides of the partition, smallest first, when the links in `cut` are cut. `known` is the simulation's live
- * state; without it, the scenario's initial settings are used.
+ * The partition sides that result from cutting the links in `cut`, smallest first. `known` is the replicas' live state,
+ * and defaults to the scenario's initial settings.
  */
 export function groupsOf(
   scenario: Scenario,
@@ -219,15 +217,15 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // True if majorities can be computed: the live replica state is `known`, or the mode has voters.
+  // True if we can tell which side has a majority: the replicas' state is `known`, or the mode uses a log.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // State what each side can serve only during a partition. Omit the statement if the scenario has injected bugs or
-  // shards, since it could then be false.
+  // `silent`: make no claim about which requests each side of the partition can serve. Either there is no partition, or
+  // injected bugs or shards could make the claim false.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

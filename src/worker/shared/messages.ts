@@ -45,14 +45,11 @@ export type UntimedIntervention = Intervention extends infer I
 export type ToWorker = { readonly runId: RunId } & RunRequest;
 
 type RunRequest =
-  /**
-   * Loads a run into the worker. If `from` is given, the new run replaces that run and reuses its simulation where
-   * possible.
-   */
+  /** Loads a run. If `from` names an earlier run, replaces that one and reuses what it can of its simulation. */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
-   * Requests the frame at `time`. Normally, if the simulation has not got that far, the worker sends its latest frame.
-   * If `sought` is true (a seek), it instead sends progress reports and then the exact frame.
+   * Requests the frame at `time`. If the simulation has not got that far, the worker sends its latest frame or, for a
+   * seek (`sought`), progress reports until the requested frame is ready.
    */
   | {
       readonly type: 'frame';
@@ -74,7 +71,7 @@ type RunRequest =
       readonly time: Micros;
     }
   /**
-   * Replaces this run's interventions with another run's. Skips validation, because some interventions may have no
+   * Replaces this run's interventions with another run's. Skips validation, which would reject those that have no
    * effect in this run's mode.
    */
   | {
@@ -125,15 +122,15 @@ export interface TimelineCounts {
   readonly counts: Readonly<Record<StepKind, readonly number[]>>;
 }
 
-/** The next or previous event that the timeline found. `at` is null if there is none. */
+/** The result of stepping to the next or previous event. `at` is null if there is no such event. */
 export interface Stepped {
   readonly by: Stride;
   readonly direction: 1 | -1;
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * Where presenter view jumps if no event was found. Stepping back, it is the run's start; stepping forward, it is the
-   * last time that a replica's value changed.
+   * Where presenter view jumps if no event was found: back to the run's start, or forward to the last change of a
+   * replica's value.
    */
   readonly end: Micros | null;
 }
@@ -259,5 +256,8 @@ export interface Differences {
  */
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
 
-/** What a playback step jumps to. `narrated` (presenter view) means any reply, fault, violation or intervention. */
+/**
+ * The kind of event that stepping jumps to. Presenter view uses `narrated`: any reply, fault, violation or
+ * intervention.
+ */
 export type Stride = StepKind | 'narrated';

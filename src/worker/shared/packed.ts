@@ -1,6 +1,6 @@
 /**
- * Packs operation records into a Float64Array, which is several times faster than structured cloning. Parts that
- * records share are sent once, as templates.
+ * Packs operation records into a Float64Array, which is several times faster than structured cloning. Values common to
+ * many records are sent only once.
  */
 import { unboxed } from '../../engine/index.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
@@ -10,7 +10,7 @@ type Part = string | Operation | Reply;
 type Item = readonly [number, OperationRecord];
 
 export interface Packed {
-  /** The number of templates (values shared by many records) that earlier batches have already sent. */
+  /** The number of `templates` that the receiver has already cached from earlier batches. */
   readonly known: number;
   /** Shared record parts that are new in this batch. The receiver caches them; records refer to them by index. */
   readonly templates: readonly Part[];
@@ -21,7 +21,7 @@ export interface Packed {
 
 export const NUMBERS = 18;
 const ABSENT = NaN;
-/** Maximum number of templates (record parts sent once and then shared). It bounds memory when parts rarely repeat. */
+/** Maximum number of cached record parts (templates). Bounds memory use when parts rarely repeat. */
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 

@@ -63,8 +63,8 @@ export class SliceSender {
   private run: Run | undefined;
 
   /**
-   * Encodes a run summary as a delta from the last one sent. For a faster comparison, pass the same `run` object as
-   * last time, but only if its interventions have not changed.
+   * Encodes a run summary as a delta from the last one sent. Passing the same `run` object again enables a faster
+   * comparison, so do that only if its interventions are unchanged.
    */
   pack(slice: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;

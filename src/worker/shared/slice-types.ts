@@ -28,7 +28,7 @@ import type { StockSales } from './sold.ts';
 export interface Branch {
   /** Branches are numbered from 1, in order of creation. */
   readonly id: number;
-  /** The name that the user gave the branch. If null, the UI describes how it differs from the run on screen. */
+  /** The user's name for the branch. If null, the UI labels it by how it differs from the displayed run. */
   readonly name: string | null;
   readonly run: Run;
   /** The playhead when the user left this branch. `shownUntil` is the furthest time played in it. */
@@ -46,15 +46,12 @@ export interface Group {
   /** Number of replicas on this side, out of `of` in total. */
   readonly copies: number;
   readonly of: number;
-  /**
-   * The host ids of the voters, as known on this side. A commit needs a majority of every list; joint consensus has two
-   * lists.
-   */
+  /** The voters' host ids, as this side knows them: one list, or two during joint consensus. */
   readonly deciders: readonly (readonly string[])[];
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
-/** An interactive client's state: what the client knows, plus facts that only the simulator knows. */
+/** The state of a user-controlled client: what it knows, plus facts that only the simulator knows. */
 export interface Phone {
   readonly client: string;
   readonly name: string;
@@ -75,7 +72,7 @@ export interface Phone {
   readonly session: SessionStatus;
 }
 
-/** The engine's measurements, minus those that `RunSummary` has as fields of its own. */
+/** The engine's measurements, except those stored directly on `RunSummary`. */
 export type Meters = Omit<
   Measures,
   | 'verdict'
@@ -130,8 +127,8 @@ export interface RunSummary extends Holdings {
    */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * The staleness that each replica would report for a read, rounded down to seconds, or null if it would refuse the
-   * read. Absent if the map shows only stored values.
+   * The staleness that each replica would report for a read (µs, rounded down to a whole second), or null if it would
+   * refuse the read. Absent if the map shows only stored values.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
@@ -175,7 +172,7 @@ export interface RunSummary extends Holdings {
 }
 
 /**
- * A replica's role. In a split brain, `primaries` is above 1. `lag` is null if the follower has no live primary to
+ * A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null if the follower has no live primary to
  * follow.
  */
 export type ReplicationRole =
@@ -211,7 +208,7 @@ export interface ServiceInspection {
 export interface ServiceSign {
   readonly service: string;
   readonly key: Key;
-  /** The kind of value shown. `unfinished` means a count of the multi-step transactions in progress. */
+  /** The kind of value shown. With `unfinished`, the value is the number of transactions in progress. */
   readonly kept: StoredValueKind | 'unfinished';
   /** Null while the host is down. */
   readonly value: number | null;
@@ -221,10 +218,7 @@ export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /**
-   * For each host, the total of the acknowledged writes that have not reached it. Omits hosts less than a second
-   * behind.
-   */
+  /** Per host, how much of a counter's acknowledged total it is missing. Omits hosts under a second behind. */
   readonly lacking?: Readonly<Record<string, number>>;
   /** For each host, the keys whose value on that host is negative. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;

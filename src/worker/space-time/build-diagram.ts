@@ -84,10 +84,7 @@ const takenSpot = ({ ended, endedAt }: Passage): Spot => ({ place: ended, at: en
 
 interface Cones {
   readonly litOf: (passage: Passage) => Lit;
-  /**
-   * Whether an event is in the causal past or future of the diagram's selection. The event is given by its row (`line`)
-   * and its index among all events (`place`).
-   */
+  /** Whether the event with index `place`, on diagram row `line`, is in the selection's causal past or future. */
   readonly at: (line: number, place: number) => Lit;
   readonly reaches: readonly CausalRange[];
 }
@@ -128,7 +125,7 @@ interface Ends {
   /** The first and last events of the item selected in the diagram. Each is null if it has not happened yet. */
   readonly first: End | null;
   readonly last: End | null;
-  /** Ids of the selection's messages: all those of an operation, or one message and those that caused it. */
+  /** Ids of the selected messages: all messages of an operation, or one message and its chain of causes. */
   readonly own: ReadonlySet<number>;
 }
 

@@ -19,8 +19,8 @@ export interface CausalHop {
 }
 
 /**
- * An event's causal past or future. For each process it stores only the boundary: the last event in that past, or the
- * first in that future.
+ * An event's causal past or future, stored as one boundary event per process: the last one in the past, or the first
+ * one in the future.
  */
 export type Cone = ReadonlyMap<Endpoint, Spot>;
 

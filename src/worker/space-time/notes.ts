@@ -89,8 +89,8 @@ function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boo
 }
 
 /**
- * Returns the protocol events that match `filter`. With `filter.folded`, a replica's rapidly repeated events are
- * dropped unless they concern a displayed client.
+ * Returns the protocol events that match `filter`. If `filter.folded` is set, drops quick repeats of an event at one
+ * replica, unless they concern a displayed client.
  */
 export function chooseNotes(
   { notes, operation }: Known,

@@ -6,7 +6,7 @@ import type { Known } from './known.ts';
 import type { LeftOut, DiagramFilter } from './messages.ts';
 
 export const MOST_DRAWN = 900;
-/** A similar event within this time counts as a repeat, as in the event log. */
+/** An event counts as a repeat if a similar one happened within this time. The event log does the same. */
 export const AGAIN_WITHIN: Micros = 3_000_000;
 
 /** Returns a message's class for filtering. Merkle root comparisons count as heartbeats. */
@@ -21,7 +21,7 @@ type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
   readonly drawn: readonly Passage[];
-  /** For each known message, in order: whether the diagram draws it, or else why not. */
+  /** For each known message, in order: `drawn`, or the reason why the diagram leaves it out. */
   readonly answers: readonly Answer[];
 }
 
@@ -58,7 +58,7 @@ export function selectionSince(
   return { drawn: all.slice(leftOut.many), leftOut };
 }
 
-/** True if the operation belongs to a client with its own row, rather than to background traffic. */
+/** True if the operation's client has its own row in the diagram. Background clients have none. */
 export const isOwn = ({ people }: DiagramFilter, operation: OperationId): boolean =>
   operation !== 0 && people.includes(clientOf(operation));
 
@@ -67,8 +67,8 @@ class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
   /**
-   * Records a message and returns true if it is a repeat. A non-zero `own` is an operation id: the message is then
-   * compared only within that operation.
+   * Records a message and returns true if it repeats an earlier one. If `own` is not 0, only messages of the operation
+   * with that id are compared.
    */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
@@ -102,7 +102,7 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // For a client shown in the diagram (`own`), keep every request. Omit other repeats only if the previous message was
+  // For a client shown in the diagram (`own`), omit a repeat only if it is not a request and the previous message was
   // dropped.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

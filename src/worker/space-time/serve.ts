@@ -11,7 +11,7 @@ export interface DiagramWorkerPorts extends DiagramBuilderPorts {
   readonly later: (work: () => void) => void;
 }
 
-/** Wall time of one simulation slice. Newer requests are received between slices. */
+/** Wall time that the worker simulates for before it yields to receive newer requests. */
 const SLICE_MS = 50;
 
 function traceText(

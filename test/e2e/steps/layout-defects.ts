@@ -57,10 +57,7 @@ function findDefects(): string[] {
     if (one instanceof SVGElement) return false;
     return alphaOf(style.backgroundColor) > 0.5 || style.backgroundImage !== 'none';
   };
-  /**
-   * Returns the element that covers the element `one` at the point (x, y). Returns null if nothing covers it there, and
-   * undefined if `one` does not occupy that point.
-   */
+  /** The element that covers `one` at (x, y). Null if none does; undefined if `one` is not at that point. */
   const coverAt = (one: Element, x: number, y: number): Element | null | undefined => {
     for (const at of document.elementsFromPoint(x, y)) {
       if (at === one || one.contains(at)) return null;

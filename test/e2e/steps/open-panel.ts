@@ -30,7 +30,7 @@ export async function openPanel(page: Page, panel: PanelId | null): Promise<void
   else await expect(dialog).toBeVisible();
 }
 
-/** Dismisses the shared-link banner, which hides controls, even if it has not rendered yet. */
+/** Dismisses the banner of a shared run, which hides controls. Works even before the banner has rendered. */
 export async function closeBanner(page: Page): Promise<void> {
   expect(await page.evaluate(call, ['playSent', false] as const)).toBe(true);
 }

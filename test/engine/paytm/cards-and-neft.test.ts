@@ -43,7 +43,7 @@ describe('a partitioned card terminal', () => {
     left: [3000, 3000, 3000],
   };
 
-  test('approves up to Rs 500 per sale and Rs 2,000 in total, and each sale is debited once', () => {
+  test('approves offline sales only up to its per-sale and total limits', () => {
     expect(sales()).toEqual(RIGHT);
   });
 
@@ -181,14 +181,14 @@ describe('validation of wallet, card and NEFT settings', () => {
     expect(faultOf(base, path, value)).toBe(path);
   });
 
-  test('a card terminal is rejected if its key belongs to a clearing centre instead of a bank account', () => {
+  test('validation rejects a card terminal whose key is not a bank account', () => {
     expect(faultOf(base, 'services.cards-a.keys.cards:one.limit', 0)).toBeNull();
     expect(faultOf(base, 'services.neft-a.keys.neft:one.kind', 'terminal')).toBe(
       'services.neft-a.initial.neft:one',
     );
   });
 
-  test('rejects a clearing centre whose keys have different batch intervals', () => {
+  test('rejects a payment clearing service whose keys have different batch intervals', () => {
     const centre = base.services['neft']!;
     const two = {
       ...centre,

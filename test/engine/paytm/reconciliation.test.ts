@@ -33,8 +33,8 @@ const SERVICE_SETUPS = {
 };
 
 /**
- * Acknowledged payments minus the drop in the balance, in rupees; a negative balance counts as zero. Computed
- * independently of the engine's reconciliation. NaN if the replicas disagree on the balance.
+ * Rupees acknowledged as paid but not deducted from the balance, computed independently of the engine. A negative
+ * balance counts as zero. NaN if the replicas disagree.
  */
 function difference(run: Simulation): number {
   const [[service, { initial }]] = Object.entries(run.scenario.services) as [
@@ -110,7 +110,7 @@ function kindsAt(run: Simulation, at: number): string[] {
   return reconcile(run).conflicts.map(({ kind }) => kind);
 }
 
-test('reconciliation lists a payment held only by a crashed replica as waiting, then as lost once overwritten', () => {
+test('reconciliation lists a payment as waiting while only a crashed replica has it, and as lost once it is overwritten', () => {
   const run = started(threeCityScenario(wallet({})));
   const { act, pay } = script(run);
   act(100, { kind: 'cut', fibres: A_OFF });

@@ -32,7 +32,7 @@ const buggyLedger = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
   },
 });
 
-/** Returns the lowest balance seen on any replica or implied by the acknowledged payments. */
+/** The lowest balance on any replica, or the initial balance minus all acknowledged payments if lower. */
 function lowest(plan: FaultPlan, limit: number | 'share', kind: Kind): number {
   const run = startWithFaults(plan, wallet({ join: 'merge', limit }), { ledger: kind });
   let least = BALANCE;
@@ -58,8 +58,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     },
   );
 
-  // The test counts only acknowledged payments. A switch out of CP mode also applies Raft's uncommitted log entries,
-  // and those unacknowledged payments can overdraw the wallet.
+  // Unacknowledged payments can overdraw the wallet, because leaving CP mode also applies Raft's uncommitted entries.
   test(
     'acknowledged payments never total more than the initial balance, even across a switch to CP and back',
     { timeout: LONG },
@@ -117,7 +116,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     pay(100, 'wallet-a', 201);
     pay(200, 'wallet-a', 200);
     pay(300, 'wallet-a', 1);
-    // After rebalancing, `wallet-a` may again spend about a third of the remaining Rs 400, so Rs 132 succeeds.
+    // After rebalancing, client `wallet-a` may spend about a third of the remaining Rs 400, so Rs 132 succeeds.
     pay(1500, 'wallet-a', 132);
     act(1600, { kind: 'cut', fibres: A_OFF });
     pay(5000, 'wallet-a', 1);
@@ -150,11 +149,11 @@ describe('a ledger with a spending limit for partitions', () => {
         change: (seen, asked, at) => change(seen, asked, { ...at, others: [seen, seen] }),
       }),
     ],
-  ])('an injected bug lets the overdraft exceed the spending limit: %s', (_, wrong) => {
+  ])('an overdraft beyond the limit is detected when this bug is injected: %s', (_, wrong) => {
     expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
   });
 
-  test('refuses payments over the limit while a replica is cut off, and accepts them again once it has caught up', () => {
+  test('refuses payments over the limit while a replica is cut off, and accepts them again after the heal', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-b', 100);

@@ -102,7 +102,7 @@ const protocol: Protocol<Types> = {
   hintsFor: () => [],
 };
 
-/** The cast is safe: the kernel passes the protocol only states that the protocol created. */
+/** The cast is safe: the kernel hands a protocol only the states that the same protocol created. */
 const plain = protocol as unknown as Protocol<ProtocolTypes>;
 
 export const HOME_MODES = {

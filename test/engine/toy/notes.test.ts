@@ -8,7 +8,7 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ms, pay, resolved, runOf } from '../runs.ts';
 import { notes } from './notes.ts';
 
-/** The toy data type takes the place of `wallet`, because scenarios can name only the built-in types. */
+/** Registers the toy data type under the name `wallet`, because scenarios can name only built-in types. */
 const parts = { ...fullEngineParts, kindsOf: kindsAmong({ wallet: notes }) };
 
 function composed(run: Run): Simulation {

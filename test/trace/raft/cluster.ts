@@ -220,7 +220,7 @@ export class Cluster {
     this.seat(id).diskHeld = true;
   }
 
-  /** Syncs the journal, releases blocked effects, and notifies the replica if it asked to be notified. */
+  /** Completes the replica's disk sync: runs the effects that waited for it, and delivers any `synced` input. */
   sync(id: ReplicaId): void {
     const seat = this.seat(id);
     seat.diskHeld = false;

@@ -1,6 +1,6 @@
 /**
- * Bank invariant: every read of all accounts must show every account, the configured total and no negative balance. A
- * wrong total is explained by searching for transfers that were only half applied since the last correct read.
+ * Bank invariant: a read of all accounts must show every account, the right total and no negative balance. To explain a
+ * wrong total, the checker looks for half-applied transfers.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';
@@ -27,8 +27,8 @@ interface Transfer {
  */
 const TRIES = 100_000;
 /**
- * If more than this many transfers could have caused a wrong total, none is blamed, because some subset of them would
- * explain it by chance.
+ * With more candidate transfers than this, none is blamed for a wrong total: some subset of them would match the error
+ * by chance.
  */
 const SUSPECTS = 500;
 
@@ -75,7 +75,7 @@ export function judgeBank(
 const sum = (accounts: Accounts): number =>
   Object.values(accounts).reduce((all, balance) => all + balance, 0);
 
-/** Finds the fewest half-applied transfers that would produce the balances in `accounts`. Empty if the search fails. */
+/** Returns the fewest transfers that explain the balances if each was only half applied, or [] if not found. */
 function halfAppliedTransfers(
   lastCorrect: { readonly accounts: Accounts; readonly call: number },
   accounts: Accounts,

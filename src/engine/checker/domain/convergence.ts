@@ -14,14 +14,14 @@ export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
   readonly kind: 'unexpected' | 'diverged';
   /**
-   * `read` is the index of the offending read. `source` is the index of the operation that added or first returned the
-   * element, or null.
+   * `read` is the index of the faulty read. `source` is the index of the operation that added or first returned
+   * `value`, or null.
    */
   readonly read: number;
   readonly source: number | null;
   /**
-   * For a set, the unexpected or missing element. For a counter, the possible total closest to the value read; null for
-   * an `unexpected` value that lies between two possible totals.
+   * For a set, the unexpected or missing element. For a counter, the possible total nearest to the value read, or null
+   * if that value falls in a gap between possible totals.
    */
   readonly value: unknown;
 }
@@ -48,7 +48,7 @@ type Operations = readonly RecordedOperation[];
 
 interface Findings {
   readonly unexpected: readonly ConvergenceBreach[];
-  /** Returns a breach for each read that misses an element acknowledged or seen before the read began. */
+  /** Returns a violation for each read that lacks an element which was acknowledged or seen before it began. */
   stale(reads: Operations): readonly ConvergenceBreach[];
 }
 

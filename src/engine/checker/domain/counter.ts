@@ -9,7 +9,7 @@ import type { Breach, InvariantJudgement } from './invariant.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** Maximum number of subset sums tracked. Beyond it, only the lower and upper bounds are checked. */
+/** Limit on the possible counter values tracked. Beyond it, reads are checked only against the min and max. */
 export const SUMS = 1000;
 
 export function judgeCounter(init: number, operations: Operations): InvariantJudgement<'counter'> {

@@ -7,7 +7,7 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 
 export interface Sequential<State> {
   readonly initial: State;
-  /** The state after `operation`, or undefined if its result is impossible. An `info` operation may have any result. */
+  /** The state after `operation`, or undefined if its result is impossible. Any result fits an unknown outcome. */
   after(state: State, operation: RecordedOperation): State | undefined;
   looks(operation: RecordedOperation): boolean;
   /** Returns values that must be written before `operation` can apply in `state`. Used only to prune the search. */
@@ -52,8 +52,8 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
-    // Pruning hint for the search. If the current string is not a prefix of what the read returned, no `append` can
-    // produce that result, so a `put` must come before the read.
+    // Helps the search prune: unless the current string is a prefix of the read's result, a `put` must come before the
+    // read.
     wants: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),
@@ -85,8 +85,8 @@ export function bag(init: unknown): Sequential<readonly string[]> {
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
   /**
-   * Applies a dequeue that found the queue empty. That is possible only if earlier dequeues of unknown outcome
-   * (`TAKEN`) could have removed all remaining items; otherwise returns undefined.
+   * Applies a dequeue that found the queue empty. Returns undefined (impossible) unless earlier dequeues of unknown
+   * outcome (`TAKEN`) could have emptied it.
    */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;
@@ -170,8 +170,8 @@ interface Step {
 }
 
 /**
- * The sequential model of transactions over several registers. A read of null means "never written" if `isNilSeen`, and
- * is otherwise ignored.
+ * The sequential model of multi-register transactions. Reads of null are ignored, unless `isNilSeen` says that null
+ * means "never written".
  */
 export function multiRegister(
   init: unknown,
@@ -202,8 +202,8 @@ export function multiRegister(
         if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // The search requires a read-only transaction to leave the state unchanged. After any other transaction, shrink
-      // the state by dropping keys that are never read again.
+      // Drop keys that are never read again, to shrink the state. Read-only transactions are exempt: the search
+      // requires them to leave the state unchanged.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

@@ -21,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Records a visit to the search configuration `same`. Returns false if an earlier visit cost no more in every entry
-   * of `spent`, which counts the unknown-outcome operations used from each group.
+   * Records a visit to the configuration `same`. Returns false if an earlier visit used no more unknown-outcome
+   * operations from any group (`spent` has the count per group).
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

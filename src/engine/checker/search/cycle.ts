@@ -75,14 +75,13 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // Give up if the matched appends do not add up to the string that was read: it is then unclear which appends the
-    // read saw.
+    // Give up unless the matched appends add up to the string read, since it is then unclear which ones the read saw.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
 }
 
-/** Orders the write `other` so that it cannot fall between a read and the write that the read saw (`of`). */
+/** Adds the ordering that keeps the write `other` from falling between a read and the write that it saw. */
 function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
   if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
   else if (order.path(of, other)) {
@@ -126,8 +125,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Find the writes that this read could have seen. If the same value was written again before the read began, the
-      // earlier write does not count.
+      // Find the writes that this read could have seen, except those superseded by a write of the same value before the
+      // read began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

@@ -80,7 +80,7 @@ function candidateResults(
       init,
       ...put.map(({ asked }) => asked),
       ...got.map(({ answered }) => answered),
-      // The `get` may have missed one append, so also try its actual result plus each appended value.
+      // The `get` may have missed an append, so also try its result with each appended value added.
       ...append.map(({ asked }) => `${operation.answered as string}${asked as string}`),
     ]);
   }

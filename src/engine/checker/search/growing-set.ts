@@ -1,6 +1,6 @@
 /**
- * Checks linearizability of a grow-only set with unique adds, about as fast as a sort. The set only grows, so sorting
- * the reads by size orders all operations. That order must agree with real time.
+ * Checks linearizability of a grow-only set with unique adds, about as fast as a sort. Sorting the reads by the size of
+ * the set they saw orders all operations, and that order must agree with real time.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { DirectCheck } from './incremental-search.ts';
@@ -43,8 +43,8 @@ function hasOrder(
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // A read must be linearized after all reads of smaller sets, but reads of the same set may come in any order.
-    // `begun` is the earliest point that this leaves for the current read.
+    // `begun` is the earliest point at which this read can be linearized. It must follow all reads of smaller sets;
+    // reads of the same set may come in any order.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

@@ -1,10 +1,7 @@
 /** A search for a linearization that runs in resumable slices. */
 export interface IncrementalSearch {
   readonly steps: number;
-  /**
-   * After a failed search, the first event that breaks linearizability is estimated to lie between `reached` and
-   * `limit`.
-   */
+  /** After a failed search, `reached` to `limit` is the estimated range of the first non-linearizable event. */
   readonly reached: number;
   readonly limit: number;
   /** Runs for about `steps`. Returns true if linearizable, false if not, null if unfinished. */

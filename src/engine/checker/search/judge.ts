@@ -20,8 +20,8 @@ const MAX_STEPS = 4_000_000;
 /** Step budget for minimising a counterexample. Only counterexamples with hundreds of operations exceed it. */
 const MOST_TO_EXPLAIN = 100_000;
 /**
- * The objects in a history, such as its keys, take turns being searched. Each gets this many steps in the first round,
- * and `LONGER` times as many in each later round.
+ * A history's objects, such as its keys, are searched round-robin. Each gets this many steps in the first round, and
+ * the number is multiplied by `LONGER` each round.
  */
 const FIRST_TURN = 2000;
 const LONGER = 4;
@@ -58,7 +58,7 @@ export class LinearizabilityJudge {
     this.work = this.judge();
   }
 
-  /** Explores up to about `steps` configurations. Returns true once `judgement` is final. */
+  /** Continues the search for about `steps` more steps. Returns true once `judgement` is final. */
   run(steps: number): boolean {
     const most = this.options.maxSteps ?? MAX_STEPS;
     this.allowed = Math.min(this.steps + steps, most);
@@ -98,7 +98,7 @@ export class LinearizabilityJudge {
         this.verdict = 'violated';
         culprit = object;
         bad = yield* this.findFirstBad(object, pending.quest, until);
-        // Event `bad` reveals this violation. Search the remaining objects only for an earlier one.
+        // Event `bad` reveals a violation. From now on, look only for violations that come before it.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
         for (const other of left) other.quest = null;
@@ -112,8 +112,8 @@ export class LinearizabilityJudge {
   }
 
   /**
-   * Binary-searches for the index of the event that first makes the history of `object` non-linearizable. `failed`, the
-   * search that found the violation, supplies the lower bound and first guess.
+   * Binary-searches for the first event that makes the history of `object` non-linearizable. The bounds start from
+   * `failed`, the search that found the violation.
    */
   private *findFirstBad(
     object: JudgedObject,
@@ -150,10 +150,7 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /**
-   * Runs `search` for up to `turn` steps. Yields whenever this checker's step budget runs out, and resumes at the next
-   * call of its `run` method.
-   */
+  /** Runs `search` for up to `turn` steps. Pauses (yields) when the budget of the current `run` call is spent. */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * The search's view of a sequential object, with numbered states and actions. An action is an operation's
- * arguments and result, so identical operations share one action.
+ * A sequential object as a state machine for the linearizability search, with numbered states and actions. Operations
+ * with the same arguments and result are the same action.
  */
 
 /** Returned in place of the next state when an action cannot be applied. */
@@ -8,11 +8,11 @@ export const IMPOSSIBLE = -1;
 
 export interface Machine {
   readonly initial: number;
-  /** The memory used by the states created so far, converted to search steps and charged to the search budget. */
+  /** The memory cost of the states created so far, in search steps. It counts against the search budget. */
   readonly effort: number;
   step(state: number, action: number): number;
   looks(action: number): boolean;
-  /** Values that must be written before `action` can apply in `state`. Used only for pruning, so it may omit some. */
+  /** Values that must be written before `action` can apply in `state`. Only for pruning, so may be incomplete. */
   wants(state: number, action: number): readonly number[];
   gives(action: number, want: number): boolean;
 }

@@ -5,8 +5,8 @@ import type { RecordedTransaction } from '../steps.ts';
 /** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The range of event indices in which the transaction took effect. It ends no later than any transaction that read
-   * this one's writes.
+   * The transaction took effect between the event indices `call` and `end`. `end` is capped at the end of any
+   * transaction that read its writes.
    */
   call: number;
   end: number;

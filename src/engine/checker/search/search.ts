@@ -46,8 +46,8 @@ export class LinearizationSearch implements IncrementalSearch {
   /** For each group of identical unknown-outcome operations, how many have been linearized. */
   private readonly spent: number[];
   /**
-   * `next` and `previous` link the events in a circular list. `taskAt` maps an event to i if it is task i's call, or to
-   * ~i if it is task i's completion.
+   * `next` and `previous` link the events in a circular list. `taskAt` holds i for the invocation of operation i, and
+   * ~i for its completion.
    */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
@@ -56,20 +56,20 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly endOf: Int32Array;
   private readonly known = new Configurations();
   /**
-   * The operations linearized so far, in order. Identical operations with an unknown outcome are grouped, and a
-   * negative entry ~i stands for one operation from group i.
+   * The operations linearized so far, in order. A negative entry ~i means one from group i of identical operations with
+   * an unknown outcome.
    */
   private readonly placed: number[] = [];
   private readonly frames: Frame[] = [];
   private state: number;
   /**
-   * The search position, used as the memoization key: [the next operation to complete, the model's state, ...the
-   * operations open at that point]. It lists only operations that are not yet linearized.
+   * The memoization key for the current search position: [next operation to complete, model state, ...operations open
+   * at that point]. Operations already linearized are left out.
    */
   private readonly here: number[] = [];
   /**
-   * The state before the last linearized operation, if that operation's outcome is unknown; otherwise `IMPOSSIBLE`.
-   * Used to prune orders in which that operation makes no difference.
+   * If the last linearized operation has an unknown outcome, the state before it; otherwise `IMPOSSIBLE`. Used to prune
+   * orders in which that operation makes no difference.
    */
   private without = IMPOSSIBLE;
   private arrived = true;
@@ -124,7 +124,7 @@ export class LinearizationSearch implements IncrementalSearch {
     }
   }
 
-  /** Linearizes all read-only operations that match the state, then records the resulting configuration. */
+  /** Linearizes every read that the current state satisfies, then records the search position in `here`. */
   private settle(): void {
     const { here, next, taskAt, required, machine, state } = this;
     here.length = 2;
@@ -150,8 +150,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * The operations that could be linearized next, best candidate last. Earlier completion ranks higher, and unknown
-   * outcomes rank lowest.
+   * Candidates for the next linearized operation, sorted so that the last one is tried first. Operations that completed
+   * earlier are preferred, and those with unknown outcome are tried last.
    */
   private branches(): number[] {
     const { here, required, machine, state } = this;
@@ -175,8 +175,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * Returns the operations of unknown outcome that the search should try next. A candidate must be invoked before event
-   * index `before`, change the state, and not duplicate an operation in `branches`.
+   * The operations of unknown outcome to try next: those that were invoked before event `before`, change the state, and
+   * differ from every operation in `branches`.
    */
   private optionalBranches(branches: readonly number[], before: number): number[] {
     const { machine, state, required } = this;

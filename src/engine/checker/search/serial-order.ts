@@ -61,7 +61,7 @@ interface Node {
   readonly after: number;
   readonly reads: Version[];
   readonly writes: Version[];
-  /** Constraints learned from dead ends that the search hit after choosing this transaction. */
+  /** Ordering constraints learned when choosing this transaction next led to a dead end. */
   readonly learned: Wait[];
 }
 
@@ -128,8 +128,8 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // Transactions that write this register and ended before `lastRead` must be placed first. Otherwise they would
-      // overwrite this transaction's value before it is last read.
+      // Any other writer that ended before the last read of this transaction's value must be ordered first, or it would
+      // overwrite the value before that read.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }
@@ -150,8 +150,8 @@ export class SerialOrder implements IncrementalSearch {
    * those choices. Returns false if no choice caused it.
    */
   private learn(waits: ReadonlyMap<number, Wait>): boolean {
-    // Collect the last waiting transaction and all that it transitively waits for. This leaves out transactions that
-    // are blocked by the deadlock but are not part of it.
+    // Collect the last waiting transaction and all that it transitively waits for. Other blocked transactions are not
+    // part of the deadlock.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
     for (const at of stuck) {

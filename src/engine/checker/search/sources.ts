@@ -1,6 +1,6 @@
 /**
- * Finds the writes that each result may depend on. To shrink a failing history safely, a write must be removed together
- * with its possible readers, which would otherwise look like violations.
+ * Finds the writes that each result may depend on. When shrinking a failing history, a write's possible readers must be
+ * removed with it, or they would look like violations.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { firstUnder } from '../../history/recorded.ts';
@@ -15,10 +15,7 @@ export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/**
- * Limits on history size, since the search is quadratic: `MOST` operations for registers, `MOST_SLOWLY` for
- * collections.
- */
+/** The search is quadratic, so it is limited to `MOST` operations on a register and `MOST_SLOWLY` on a collection. */
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 
@@ -26,8 +23,8 @@ const MOST_SLOWLY = 3000;
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete failed, treat its outcome as unknown. Reads that finished before that failure
-  // could still have seen its value.
+  // If the history's last completion is a failure, treat that operation's outcome as unknown: earlier reads may still
+  // have seen its value.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -147,7 +144,7 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // The read is stale: its value was overwritten. Take the latest write of that value as the read's source.
+      // The value read had already been overwritten, so the source is the latest earlier write of that value.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

@@ -88,8 +88,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
   /**
-   * Some elements must have left the queue although no dequeue returned them. True if dequeues of unknown outcome can
-   * account for them all, given that the queue was empty at `emptyAt`.
+   * True if dequeues of unknown outcome can account for every element that vanished without being returned, assuming
+   * that the queue was empty at `emptyAt`.
    */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
@@ -100,8 +100,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // A dequeue may return "empty" only if the queue could be empty while it ran. Search for such a moment from the
-    // dequeue's start, and from the start of each unknown-outcome dequeue that began during it.
+    // A dequeue may return "empty" only if the queue could be empty at some moment during it. Search onwards from its
+    // start, and from the start of each unknown-outcome dequeue within it.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -109,10 +109,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/**
- * Each element's FIFO deadline for leaving the queue: the earliest time at which a dequeue returns an element that was
- * enqueued later.
- */
+/** By FIFO, each element must leave before any later-enqueued one is returned. Computes these deadlines. */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);

@@ -53,8 +53,7 @@ function hasOrder(register: Register): boolean {
     }
     chains.push(chain);
   }
-  // Every value must derive, through updates, from a plain write or the initial value. A value that does not is part of
-  // a cycle of updates, which is a violation.
+  // A value that no chain reached is part of a cycle of updates, which is a violation.
   return chained === values.size && areOrderable(chains);
 }
 
@@ -97,8 +96,8 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if the chains of updates can run without overlapping. Each chain occupies the register from its first completion
- * `f` to its last invocation `s`, or for one instant in between if `s` comes first.
+ * True if the update chains can run one after another. A chain must span from its first completion `f` to its last
+ * invocation `s`. If `s` comes before `f`, any one instant between them will do.
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);

@@ -7,8 +7,8 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * Models in which each operation depends on the previous value. When a counterexample is shrunk, an operation whose
- * predecessor was removed counts as a blind write.
+ * Models in which each operation depends on the previous one. If shrinking a counterexample removes an operation, its
+ * successor counts as a blind write.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
@@ -66,8 +66,7 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // True for a read-modify-write, which can stay as a blind write if the write that it read is removed from the
-    // history. A failed compare-and-set writes nothing, so it does not count.
+    // True for a read-modify-write, which can be kept as a blind write when the write it read is removed.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

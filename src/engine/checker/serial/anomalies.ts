@@ -65,7 +65,7 @@ export interface CycleSearch extends CycleKind {
   /** The edges to follow when finding the strongly connected components for this kind of cycle. */
   readonly search: CycleFilter;
   readonly shape: CycleShape;
-  /** The strongest isolation level that a history with such a cycle can still satisfy, or null if it can satisfy none. */
+  /** The strongest isolation level that permits this kind of cycle, or null if every level forbids it. */
   readonly leaves: Isolation | null;
 }
 

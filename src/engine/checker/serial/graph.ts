@@ -22,8 +22,8 @@ export const KIND = {
   /** An anti-dependency (`rw`) inferred only from the order in which one process ran its transactions. */
   rwInSession: 128,
   /**
-   * Some dependencies pass through an auxiliary node, which is not a transaction. This marks the edge that leaves such
-   * a node; the edge that enters it carries the dependency's real kind.
+   * An edge out of an auxiliary node (one that is not a transaction). The edge into that node carries the dependency's
+   * real kind.
    */
   onward: 32,
 } as const;
@@ -95,10 +95,7 @@ export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly places: ReadonlyMap<number, number>;
   private readonly targets: readonly number[];
-  /**
-   * Maps a range of targets (start, length) to its segment tree node in the graph. That node has a path to each of
-   * them.
-   */
+  /** The segment tree node for each range (start, length) of `targets`. It has a path to every target in that range. */
   private readonly nodes = new Map<string, number>();
 
   constructor(graph: DependencyGraph, targets: readonly number[]) {

@@ -159,7 +159,7 @@ function lostUpdates(
 /** A pseudo-process that stands for all processes, used for the real-time order. No real process can have this name. */
 const ALL = '\u0000all';
 
-/** Adds edges for process order and real-time order, in which a transaction precedes those that begin after it ends. */
+/** Adds process-order and real-time edges: a transaction precedes those that begin after it ends. */
 function addOrders(
   graph: DependencyGraph,
   transactions: readonly RecordedTransaction[],

@@ -22,7 +22,7 @@ interface Element {
   readonly by: number;
   /** True if this is its transaction's last append to the list. */
   isLast: boolean;
-  /** The element's index in the longest value that any read returned for its list, or -1 if it was never read. */
+  /** The element's index in the longest observed value of its list, or -1 if it was never read. */
   place: number;
 }
 
@@ -120,10 +120,7 @@ export class Lists {
     }
   }
 
-  /**
-   * True if `returned` is a prefix or an extension of the longest list read so far. An extension becomes the new
-   * longest.
-   */
+  /** True if `returned` is a prefix of the longest list read so far, or extends it and so replaces it. */
   private compare(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longest } = list;
     const common = Math.min(returned.length, longest.length);
@@ -150,8 +147,8 @@ export class Lists {
   }
 
   /**
-   * Records that transaction `by` read the list `returned`. `count` is the length of that list without the elements
-   * that the same transaction had appended at its end.
+   * Records that transaction `by` read the list `returned`. `count` is the list's length, excluding the transaction's
+   * own appends at the end.
    */
   private noteRead(by: number, key: string, returned: readonly unknown[], count: number): void {
     const list = this.listOf(key);
@@ -171,8 +168,8 @@ export class Lists {
   }
 
   /**
-   * Checks the list that a read `returned`, from index `from` on, for values that nobody appended, that an aborted
-   * transaction appended, or that appear twice.
+   * Checks a read's list, starting at index `from`, for bad values: never appended, appended by an aborted transaction,
+   * or duplicated.
    */
   private check(by: number, { elements }: List, returned: readonly unknown[], from: number): void {
     const seen = new Set<unknown>();
@@ -193,7 +190,7 @@ export class Lists {
   depend(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
       const writers = list.longest.map((each, place) => this.writerOf(list, each, place));
-      // `written[i]` is the transaction that appended element `i`, or else the nearest known writer before it.
+      // `written[i]` is the transaction that appended element `i`; if unknown, the last known writer before it.
       const written: number[] = [];
       let last = NOBODY;
       for (const writer of writers) {

@@ -20,7 +20,7 @@ export interface ReplicaConvergence {
 
 export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /** How many acknowledged writes were checked, or how many final reads if the check had only reads to go on. */
+  /** The number of acknowledged writes checked. For `convergenceOfReads`, the number of final reads. */
   readonly checked: number;
   /** Indices of the operations that prove a violation: the lost writes, or two final reads that disagree. */
   readonly operations: readonly number[];

@@ -4,13 +4,13 @@ export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** For a write-write edge, the read that proves it: one that comes after `from` but returned `to`'s value. */
+  /** On a write-write edge, the read that forces this order: it follows `from` but returned `to`'s value. */
   readonly reader?: number;
   /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
   /**
-   * The path from which this edge was inferred, if any, so that a proof can rebuild it. The path uses only the graph's
-   * first `rests.edges` edges.
+   * The path that implies this edge, if any, kept for building proofs. It lies within the graph's first `rests.edges`
+   * edges.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
@@ -25,7 +25,7 @@ const TRIES = 64;
 export class Graph {
   private readonly size: number;
   private readonly edges: readonly OrderEdge[];
-  /** For each node, the offset of its first edge in `list`, which holds indices into `edges`. */
+  /** `list` holds indexes into `edges`, grouped by node. `first` is where each node's group starts. */
   private readonly first: Int32Array;
   private readonly list: Int32Array;
 
@@ -89,7 +89,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // None of the nodes tried was on a cycle. Every node in `core` leads to one, so follow edges to find it.
+  // No start node tried lies on a cycle. Every node in `core` leads to a cycle, so walk until one is reached.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

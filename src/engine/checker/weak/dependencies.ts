@@ -51,8 +51,8 @@ export class SessionDependencies implements SessionChains {
    */
   readonly chains: number[][] = [];
   /**
-   * Three arrays indexed by transaction. `chain` is the index of its chain in `chains`, or -1 if it did not take
-   * effect. `place` is its position in that chain, and `before` is its predecessor.
+   * Indexed by transaction: which of `chains` it is in (-1 if it had no effect), its position in that chain, and its
+   * predecessor.
    */
   readonly chain: Int32Array;
   readonly place: Int32Array;
@@ -103,8 +103,8 @@ export class SessionDependencies implements SessionChains {
   }
 
   /**
-   * Among a session's first `count` transactions, returns the last one that is in `writers` (the session's writers of
-   * one key), or `NOBODY`.
+   * Returns the last of a session's first `count` transactions that wrote a given key, or `NOBODY`. `writers` lists all
+   * of the session's transactions that wrote it.
    */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;

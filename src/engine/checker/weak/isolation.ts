@@ -23,8 +23,8 @@ export type WeakIsolationLevel =
   | 'weak-causal';
 
 /**
- * Records that transaction `seen` must precede the write that `read` returned. `seen` wrote the same key and is visible
- * to the reader.
+ * Orders transaction `seen` before the write that `read` returned, because `seen` wrote the same key and is visible to
+ * the reader.
  */
 type Force = (seen: number, read: ExternalRead) => void;
 
@@ -58,8 +58,8 @@ export function contradictionAt(
 }
 
 /**
- * Builds an edge saying that transaction `writer` overwrote transaction `seen`. The evidence is `reader`, which comes
- * after `seen` yet read the value that `writer` wrote.
+ * Builds the edge "`writer` overwrote `seen`", inferred because transaction `reader` comes after `seen` yet read the
+ * value of `writer`.
  */
 export function overwritten(
   seen: number,

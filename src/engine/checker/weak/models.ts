@@ -29,10 +29,7 @@ const SEARCH_BUDGET = 1_000_000;
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
-/**
- * Caps the memory for vector clocks. Each independent part of a history needs transactions × sessions entries of 4
- * bytes.
- */
+/** Caps the memory for vector clocks, which take 4 bytes per transaction per session. */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
 interface Part {
@@ -103,8 +100,8 @@ export class WeakModels {
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // To prove the read stale, dependencies must order the operations `returned` → `expected` → `read`. If they do not,
-    // look for another flaw, such as a read of a value that was never written.
+    // The read is provably stale only if dependencies lead from `returned` via `expected` to `read`. Otherwise look for
+    // another flaw, such as a value that was never written.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
@@ -114,8 +111,8 @@ export class WeakModels {
   }
 
   /**
-   * Checks the history against `model`. For speed, first checks only `few`, the operations that violated a stronger
-   * model.
+   * Checks the history against `model`. As a shortcut, starts with the operations that violated a stronger model
+   * (`few`).
    */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {

@@ -38,8 +38,7 @@ function accessesOf({
     case 'unknown':
     case null:
       if (op.f === 'read') return [];
-      // The outcome is unknown. If a CAS took effect, it must have read its expected version. What any other update
-      // read is unknown, so only its write is recorded.
+      // The outcome is unknown, so record a read only for a CAS: to succeed, it must have read `expected`.
       return op.f === 'cas' ? [read(op.expected), write] : [write];
   }
 }

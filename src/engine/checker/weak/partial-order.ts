@@ -9,7 +9,7 @@ export class PartialOrder {
   private readonly chain: Int32Array;
   private readonly place: Int32Array;
 
-  /** `edges` must link each node in a session's chain to the next node in that chain. */
+  /** `edges` must include an edge from each node to the next node in its chain. */
   constructor(size: number, { chains, chain, place }: SessionChains, edges: readonly OrderEdge[]) {
     const graph = new Graph(size, edges);
     const order = graph.sorted();

@@ -129,8 +129,8 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
 }
 
 /**
- * Returns the cycle and its supporting evidence: the edges used to infer the cycle's edges, and the reads showing that
- * transactions of unknown outcome committed.
+ * Returns the cycle and the evidence for it: the edges it was inferred from, and reads that prove a transaction of
+ * unknown outcome committed.
  */
 function unfolded(
   all: readonly WeakModelTransaction[],

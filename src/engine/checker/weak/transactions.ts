@@ -16,8 +16,8 @@ export interface WeakModelTransaction {
   readonly accesses: readonly TransactionAccess[];
   readonly session: number;
   /**
-   * False if the transaction's outcome is unknown. It then counts as committed if someone read one of its writes. It is
-   * ordered after its session's earlier transactions, but not necessarily before the later ones.
+   * False if the outcome is unknown. Such a transaction counts as committed if one of its writes was read. It follows
+   * its session's earlier transactions, but need not precede the later ones.
    */
   readonly certain: boolean;
   /** Event indices of invocation and completion, for real-time checks. `end` is Infinity if unknown. */

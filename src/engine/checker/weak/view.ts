@@ -1,6 +1,6 @@
 /**
- * The order of transactions as one session sees it: the partial order shared by all sessions, plus this session's own
- * edges. Those edges are stored separately, so that the shared order is never recomputed.
+ * One session's view of the transaction order: the partial order shared by all sessions, plus its own edges. Storing
+ * its edges separately avoids recomputing the shared order.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';

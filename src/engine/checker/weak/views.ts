@@ -24,7 +24,7 @@ export type Saturated =
   | { readonly contradiction: EdgeCycle }
   | { readonly edges: readonly OrderEdge[] };
 
-/** Checks that each session's reads fit some order of the writes. Returns a cycle that disproves this, or null. */
+/** Looks for a session whose reads fit no order of the writes. Returns the cycle that proves it, or null. */
 export function contradictionOfViews(
   memory: 'causal' | 'pram',
   dependencies: SessionDependencies,
@@ -37,7 +37,7 @@ export function contradictionOfViews(
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
       const found = contradictionOfView(dependencies, shared, reads, []);
-      // Causal consistency implies PRAM (pipelined RAM), so a session with a valid causal order needs no PRAM check.
+      // Causal consistency implies PRAM (pipelined RAM), so skip the PRAM check if the causal check passed.
       if (!found || memory === 'causal') {
         if (found) return found;
         continue;
@@ -79,7 +79,7 @@ function readsUntil({ before, reads }: SessionDependencies, last: number): reado
   return found.toReversed();
 }
 
-/** Adds the ordering edges that one session's reads imply until no new one appears. Returns a cycle if any, else null. */
+/** Adds all the ordering edges that one session's reads imply. Returns the cycle they form, or null. */
 function contradictionOfView(
   dependencies: SessionDependencies,
   { order, edges }: Shared,
@@ -141,10 +141,7 @@ export function saturateEdges(
   }
 }
 
-/**
- * Picks a minimal element of `some` and drops everything ordered after it. Edges to the dropped elements would be
- * redundant, by transitivity.
- */
+/** Drops the elements that come after one minimal element of `some`. By transitivity, they need no edges of their own. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,
@@ -153,7 +150,7 @@ function foremost(
   return some.filter((each) => !precedes(first, each));
 }
 
-/** Among one session's writers of a key, the first that comes after `writer` in `order`. */
+/** Of one session's transactions that write a key, the first that comes after `writer` in `order`. */
 function nextWriter(
   { by: writers }: Writes,
   writer: number,

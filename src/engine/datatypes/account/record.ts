@@ -1,6 +1,6 @@
 /**
- * A bank account: the balance, and every posting (debit or credit) by id with its result. This makes postings
- * idempotent and rejects one that arrives after its own undo (Helland 2007, "Life beyond Distributed Transactions").
+ * A bank account. It stores each debit and credit by id, to make them idempotent and to reject one that arrives after
+ * its undo (Helland 2007, "Life beyond Distributed Transactions").
  */
 import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
@@ -17,7 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How many extra times retries applied this debit or credit. Undoing the posting does not reverse these repeats. */
+  /** How many duplicates of this posting were applied by retries. Undoing it does not reverse them. */
   readonly repeats?: number;
 }
 
@@ -64,8 +64,8 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // A `settle` takes effect only on a posting that is still `held` (reserved). An `undo` is recorded even if the
-    // posting is unknown, because it may arrive before the request that it undoes.
+    // `settle` commits only a `held` (reserved) debit or credit. `undo` is recorded even for an unknown one, which may
+    // yet arrive.
     if (isSettled && posting?.fate !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));
@@ -89,7 +89,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/** An account without idempotency keys: a retry is applied again, unless it would cause an overdraft. */
+/** Applies a change without an idempotency key: a retry is applied again, unless it would overdraw. */
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
@@ -134,7 +134,7 @@ export const account: Kind = {
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/** How many rupees the account spent from incoming payments that a saga later cancelled, beyond its own funds. */
+/** Rupees that the account spent beyond its own funds, using credits that a saga later cancelled. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

@@ -27,7 +27,7 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/** How much the counter provably lost: how far it is below the lowest value that its acknowledged changes allow. */
+/** How far the counter is below the lowest value that its history of requests allows: a provable loss. */
 export function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],

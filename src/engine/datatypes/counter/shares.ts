@@ -50,15 +50,15 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
 }
 
 /**
- * The stock that is safe to sell after a switch to Raft. Excludes the share of any replica whose earlier sales are not
- * yet known, as it may have sold all of it.
+ * The stock that is safe to sell after a switch to Raft. A replica that has not reported its sales may have sold its
+ * whole share, so that share is excluded.
  */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Sell nothing if the replicas' shares are unknown. They are computed from snapshots that every replica sends on
-  // switching to independent selling.
+  // Sell nothing while the shares are unknown. They need every replica's snapshot from the earlier switch to
+  // independent selling.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),

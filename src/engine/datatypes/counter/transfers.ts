@@ -12,11 +12,11 @@ export interface RightsTransfers {
    * ignored.
    */
   readonly since: Micros;
-  /** Total transferred, by (giver, receiver) pair. */
+  /** The total spending rights transferred, for each (giver, receiver) pair of replicas. */
   readonly given: Counts;
 }
 
-/** An upper bound on replicas per service, used as the multiplier that packs a (giver, receiver) pair into a number. */
+/** Packs a pair of replicas into one number: giver * PAIRS + receiver. Must exceed every replica id. */
 const PAIRS = 256;
 
 const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>

@@ -1,6 +1,6 @@
 /**
- * Executes multi-step payments according to their state machine (`FlowTable`). Each customer's payments and their
- * current stages are stored under one key: the customer's account address, `service:name`.
+ * Runs multi-step payments through their state machine (`FlowTable`). A customer's payments are all stored under one
+ * key, the account address `service:name`.
  */
 import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
@@ -9,7 +9,7 @@ import type { Call, Kind } from '../record.ts';
 import type { FlowCall, FlowTable } from './table.ts';
 import { HASTY, ORDERS, SAGA, TERMINAL, TWO_PHASE, UPI_FLOW } from './tables.ts';
 
-/** Do not reorder the fields: payments appear in replies, and the run's trace hash depends on field order. */
+/** Do not reorder these fields: that would change the trace hash of any run whose replies contain a payment. */
 export interface Payment<Stage extends string = string> {
   readonly id: OperationId;
   readonly to?: Key;
@@ -111,8 +111,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore a result that no payment is waiting for. Both branches return the same content, but `pay-to` must return a
-  // new object to keep the trace hashes of existing runs.
+  // Ignore a result that no payment is waiting for. For `pay-to`, return an equal copy rather than `seen` itself, or
+  // the trace hashes of existing runs would change.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -129,7 +129,7 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   if (result) return returned(table, seen, result);
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
-    // A cancellation may overtake its payment. A placeholder under the payment's id stops the payment from starting.
+    // A cancellation may arrive before its payment. Store a placeholder so that the payment never starts.
     const mark = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
     return paymentIn(seen, mark.id) ? seen : contentOf(table, [...payments, mark]);
   }
@@ -161,7 +161,7 @@ const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   needs: (content, payer, asked, id) => {
     const request = actionFieldsOf(asked, 'pay-to');
     if (!request || paymentIn(content, id)) return [];
-    // List the services that the payment calls. Skip undo and commit calls (with `of`): they go to the same services.
+    // The services that the payment calls. Undo and commit calls (those with `of`) add no new ones.
     return Object.values(calls).flatMap((call) =>
       call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
     );

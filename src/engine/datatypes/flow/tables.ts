@@ -105,7 +105,7 @@ export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stag
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
 /**
- * The Reserve Bank of India's cap per offline sale, in rupees (August 2023). Its cap on total offline spending is Rs
+ * The Reserve Bank of India's cap per offline sale, in rupees (August 2023). It caps total offline spending at Rs
  * 2,000.
  */
 export const FLOOR_LIMIT = 500;

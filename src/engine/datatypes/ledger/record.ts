@@ -20,7 +20,7 @@ export interface Ledger {
   readonly from: number;
   /** Sorted by id. */
   readonly entries: readonly LedgerEntry[];
-  /** A bounded counter of what each replica may still spend on its own. Set only if the balance is split into shares. */
+  /** How much each replica may still spend on its own. Set only if the balance is split among replicas. */
   readonly rights?: Content;
 }
 
@@ -97,8 +97,8 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Bounds overdrafts: each replica may accept at most `limit` in payments that the other replicas have not all confirmed
- * yet. The limit does not apply with a replicated log.
+ * Bounds overdrafts: a replica's payments that some other replica has not yet confirmed may total at most `limit`. Does
+ * not apply with a replicated log.
  */
 const within = (limit: number): Partial<Kind> => ({
   needsOthers: true,

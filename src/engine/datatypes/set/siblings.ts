@@ -10,8 +10,8 @@ import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
 import type { OrSet } from './state.ts';
 
 /**
- * The state is an observed-remove set (OR-set) whose elements are the concurrent versions of the user's set. Each
- * version is stored as the JSON of its sorted items.
+ * Stores a set's concurrent versions (siblings) as the elements of an observed-remove set (OR-set). Each version is the
+ * JSON of its sorted items.
  */
 const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
 const versionsIn = (state: OrSet): readonly (readonly string[])[] =>

@@ -8,7 +8,7 @@ import { byTag, countOf, greater, isTag } from '../record.ts';
 import type { Counts, ChangeTag } from '../record.ts';
 
 export interface OrSet {
-  /** The set's items in sorted order, each with the unique ids (tags) of its adds, sorted with `byTag`. */
+  /** The items, sorted. Each has the unique ids (tags) of its adds that are still in effect, ordered by `byTag`. */
   readonly items: readonly (readonly [item: string, tags: readonly ChangeTag[]])[];
   /** A version vector: for each replica, how many of its changes this set has seen. */
   readonly heard: Counts;
@@ -24,7 +24,7 @@ const tagsOf = ({ items }: OrSet, item: string): readonly ChangeTag[] =>
 const sorted = (items: ReadonlyMap<string, readonly ChangeTag[]>): OrSet['items'] =>
   [...items].filter(([, tags]) => tags.length > 0).sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** Adds `item` under `tag`, the unique id of this add. It replaces the tags of the item's earlier adds. */
+/** Adds `item` with `tag`, this add's unique id, which replaces any earlier tags of the item. */
 export function add(state: OrSet, item: string, tag: ChangeTag): OrSet {
   const items = new Map(state.items).set(item, [tag]);
   return { items: sorted(items), heard: greater(state.heard, [tag]) };

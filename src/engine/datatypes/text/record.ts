@@ -30,10 +30,7 @@ function written(
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/**
- * Counts how often the string `textKind` was inserted. A plain substring search works despite later edits, because
- * `letters` is in creation order, not display order.
- */
+/** Counts the insertions of a string. `letters` is in creation order, so later edits cannot split a match. */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
@@ -41,8 +38,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts the acknowledged characters that were lost rather than deleted. It compares both single characters and whole
- * inserted strings, because either method alone can miss a loss.
+ * Counts acknowledged characters that are missing but were never deleted. Looks for both single characters and whole
+ * inserted strings, since either check alone can miss a loss.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -88,8 +85,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // The ids of the characters that the client saw, since its edit's positions refer to those. Leaves out characters
-    // that last-writer-wins has since discarded.
+    // Edit positions refer to the text that the client saw. These are the ids of its characters, minus any that
+    // last-writer-wins has since discarded.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

@@ -103,8 +103,8 @@ function placeAfter(
 }
 
 /**
- * Inserts characters after the one with id `after`. They get consecutive ids and form a chain of right children in the
- * text's tree.
+ * Inserts characters after the character with id `after`. Each gets the next id and becomes the right child of the
+ * previous new one in the text's tree.
  */
 export function insert(
   letters: TextCharacters,
@@ -141,8 +141,8 @@ export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
 }
 
 /**
- * A deliberately buggy merge of two texts. It inserts each character that `a` lacks at the index it has in `b`, so the
- * result depends on the order of merging.
+ * A deliberately buggy text merge, whose result depends on merge order: each character missing from `a` is inserted at
+ * its index in `b`.
  */
 export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
   const text = read(a);

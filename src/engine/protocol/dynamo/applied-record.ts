@@ -8,7 +8,7 @@ import type { DynamoRecord, DynamoVersion } from './types.ts';
 type Applied = Extract<DynamoRecord, { kind: 'applied' }>;
 
 const CACHE_SIZE = 256;
-/** For each client, the cached record of its latest write. Records are immutable, so sharing is safe. */
+/** Caches the journal record of each client's latest write. Records are immutable, so sharing is safe. */
 const latest = new Array<Applied | undefined>(CACHE_SIZE);
 
 export function appliedRecord(version: DynamoVersion): Applied {

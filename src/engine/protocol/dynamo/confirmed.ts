@@ -1,6 +1,6 @@
 /**
- * Tracks which versions each peer has confirmed as being on its disk. Some data types need this to limit their
- * unreplicated changes. It is not persisted, since after a crash it is safe to assume that peers have nothing.
+ * Tracks the versions that each peer has confirmed on disk, so that data types can cap unreplicated changes. Not
+ * persisted: after a crash, assuming that peers have nothing is safe.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { joinVersions, merges } from './crdt-versions.ts';

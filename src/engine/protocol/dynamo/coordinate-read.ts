@@ -15,7 +15,7 @@ import type { Coordination, DynamoMessage, DynamoStep } from './types.ts';
 
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
-/** Shared one-element lists, to save memory: the history stores the responders of every read. */
+/** The history stores which replicas answered each read. Sharing the one-replica lists saves memory. */
 const SINGLES: (readonly ReplicaId[])[] = [];
 const only = (replica: ReplicaId): readonly ReplicaId[] => (SINGLES[replica] ??= [replica]);
 

@@ -1,6 +1,6 @@
 /**
- * Deduplicates retries by remembering each client's latest writes, the only ones that it can retry. Deduplication is a
- * simplification: a real store would give a retry a new timestamp.
+ * Deduplicates retries by remembering each client's latest writes, the only ones that it can retry. A real store would
+ * instead give a retry a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';

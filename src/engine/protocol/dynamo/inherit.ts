@@ -17,8 +17,8 @@ function versionOf(
 ): DynamoVersion {
   const { key, value, stamp } = held;
   if (kindOf(key).join) {
-    // This key is a CRDT. Record its value as a new change by this replica, so that the value spreads to any replica
-    // that lacks it after the mode switch.
+    // Record the CRDT's value as a new change by this replica, so that it spreads to the other replicas after the mode
+    // switch.
     const before = held.merged ?? NO_HISTORY;
     const time = Math.max(at, (before[self] ?? 0) + 1);
     const merged = advanceVector(before, self, time);
@@ -30,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal when its service switches to Dynamo: owned keys are stored, and the rest become hints.
- * With hinted handoff on, CRDT values that the switch converts (`move`) are always hinted, so that they spread quickly.
+ * Builds a replica's journal at a switch to Dynamo. Keys that it owns are stored; others become hints. With hinted
+ * handoff on, CRDT values converted by the switch are hinted too, to spread them quickly.
  */
 export function inherit(
   self: ReplicaId,

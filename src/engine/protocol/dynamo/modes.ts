@@ -1,6 +1,6 @@
 import type { ModePreset } from '../record.ts';
 
-/** Dynamo's mode presets. `ap` does read repair after replying, like Dynamo; `tunable` before, like Cassandra. */
+/** Read repair runs after the reply in mode `ap` (like Dynamo) and before it in `tunable` (like Cassandra). */
 export const DYNAMO_MODES = {
   ap: {
     protocol: 'dynamo',

@@ -46,8 +46,8 @@ function changeContext(
 }
 
 /**
- * Applies an update to the version that the coordinator `read`, and returns the new version. Returns `Limited` if the
- * update would exceed a limit, or null if it is declined.
+ * Applies an update to `read`, the version that the coordinator read. Returns the new version, `Limited` if a limit
+ * would be exceeded, or null if declined.
  */
 export function changedVersion(
   step: DynamoStep,
@@ -62,7 +62,7 @@ export function changedVersion(
   return newVersion(step, request, content, read, dated);
 }
 
-/** Applies an update to a CRDT. First merges `read` with this replica's version, so that no local change is lost. */
+/** Applies an update to a CRDT, after merging `read` with the local version so that no change is lost. */
 export function mergingVersion(
   step: DynamoStep,
   request: Request,
@@ -85,8 +85,8 @@ export function mergingVersion(
 }
 
 /**
- * Returns a write's timestamp, later than any that this replica has issued. Unless `bareClock` or client timestamps are
- * on, it also exceeds the key's known timestamps, to win despite clock skew.
+ * Timestamps a write later than this replica's earlier ones. Unless `bareClock` or client timestamps are on, it is also
+ * later than the key's known versions, so clock skew cannot make it lose.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

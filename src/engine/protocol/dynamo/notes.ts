@@ -92,7 +92,7 @@ export type DynamoNote =
       readonly version: VersionId;
       readonly replicas: readonly ReplicaId[];
     }
-  /** Event: last-write-wins discarded a version that the winning write had not seen. */
+  /** Last-write-wins discarded a version that the winning write had not seen. */
   | {
       readonly kind: 'superseded';
       readonly key: Key;

@@ -45,7 +45,7 @@ export function leastOverlap(
   owners: readonly ReplicaId[],
   region: RegionOf,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
-  // If only one quorum is restricted by region, choose it first. The other quorum can then avoid those replicas.
+  // If only one quorum is restricted by region, choose it first, so that the other can avoid its replicas.
   if (isAnywhere(write) && !isAnywhere(read)) {
     const swapped = leastOverlap(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };

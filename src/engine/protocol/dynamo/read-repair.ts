@@ -18,8 +18,8 @@ export function findStaleReplicas(
 }
 
 /**
- * Writes `newest` to the `stale` replicas, and returns the remote ones among them. Pass 0 as `operation` if no
- * acknowledgements are wanted.
+ * Sends `newest` to the `stale` replicas, and returns those other than this one. An `operation` of 0 asks for no
+ * acknowledgements.
  */
 export function repair(
   step: DynamoStep,

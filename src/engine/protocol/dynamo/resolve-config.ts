@@ -35,8 +35,8 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
 }
 
 /**
- * Returns the commit log mode. If staleness is tracked (`age` or `darkAfter`), the mode is always `batch` (sync before
- * acknowledging), because staleness bounds assume that no acknowledged write is lost.
+ * Forces `batch` (sync before acknowledging) if staleness is tracked, because staleness bounds assume that no
+ * acknowledged write is lost.
  */
 function resolveCommitLog({
   age,

@@ -48,8 +48,8 @@ export function rankOf({ self, nearness }: DynamoState, replica: ReplicaId): num
 }
 
 /**
- * Re-ranks the peers by round-trip time and clears the cached replica placements. Does nothing if the ranking is still
- * right to within jitter, so that the cache is rarely cleared.
+ * Re-ranks the peers by round-trip time and clears the placement cache. Differences within jitter are ignored, so that
+ * the cache is rarely cleared.
  */
 export function keepInOrder(state: DynamoState): void {
   if (isInOrder(state)) return;

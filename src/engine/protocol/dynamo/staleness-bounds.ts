@@ -1,6 +1,6 @@
 /**
- * Bounds a replica's staleness using heartbeats. The bound tolerates clock skew but not drift. It assumes that each
- * replica stores every key, loses no acknowledged write and tracks its writes' delivery.
+ * Computes from heartbeats how stale a replica can be. Tolerates clock skew but not drift. Assumes that every replica
+ * stores all keys, loses no acknowledged write and tracks who has received its writes.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { supersedes } from './store.ts';
@@ -47,10 +47,7 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/**
- * Returns the time up to which `peer` has received all of this replica's writes, or null if unknown. The time is on the
- * peer's clock.
- */
+/** The time, on `peer`'s clock, up to which it has received all of this replica's writes. Null if unknown. */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;

@@ -86,8 +86,8 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
 }
 
 /**
- * Stores a joined CRDT version. Always syncs before replying, whatever `commitLog` says: a replica that lost its
- * own change in a crash could reuse that change's counter.
+ * Stores a merged CRDT version. Always syncs to disk before replying: a replica that lost its own change in a crash
+ * could reuse that change's sequence number.
  */
 function storeJoined({ state, out }: DynamoStep, version: DynamoVersion): void {
   const { key } = version;

@@ -56,8 +56,8 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * How the coordinator timestamps a write. `coordinator`: later than any timestamp that it holds for the key.
-   * `client`: by its clock alone, with ties broken by client id.
+   * How a write is timestamped. `coordinator`: after every timestamp that the coordinator holds for the key. `client`:
+   * by the coordinator's clock alone, with ties broken by client id.
    */
   readonly stamp: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
@@ -132,8 +132,8 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * The highest write id ever stored as a hint, by target replica and then by client. A write with a higher id can skip
-   * the duplicate check.
+   * The highest write id ever stored as a hint, per target replica and client. A higher id cannot be a duplicate, which
+   * saves a search.
    */
   readonly latest: Map<ClientId, VersionId>[];
 }
@@ -221,7 +221,7 @@ export type DynamoTimer =
 export interface ReadAnswer {
   readonly from: ReplicaId;
   readonly version: DynamoVersion;
-  /** Upper bound on staleness when the read began; Infinity if unknown. */
+  /** An upper bound on how stale the replica was when the read began; Infinity if unknown. */
   readonly age: Micros;
 }
 
@@ -249,7 +249,7 @@ export interface Placement extends Placed {
   readonly live: readonly ReplicaId[];
   /** The read and write quorums that the configured consistency levels require for this key. */
   readonly required: { readonly read: Requirement; readonly write: Requirement };
-  /** For reads and for writes: the nearest live replicas that are just enough for a quorum. */
+  /** The nearest live replicas that make up a minimal read quorum and a minimal write quorum. */
   readonly enough: { readonly read: readonly ReplicaId[]; readonly write: readonly ReplicaId[] };
 }
 
@@ -299,7 +299,8 @@ export type Coordination =
 /** Round-trip measurements for one peer, from heartbeats. Immutable. */
 export interface PeerRoute {
   /**
-   * The peer's last heartbeat was sent at `sentAt` (peer's clock; null if none) and arrived at `heardAt` (local clock).
+   * `sentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived. `heardAt` is the
+   * arrival time by the local clock.
    */
   readonly sentAt: Micros | null;
   readonly heardAt: Micros;
@@ -327,11 +328,11 @@ export interface DynamoState {
   readonly contexts: Map<Key, VersionVector>;
   /** Hints for other replicas, stored apart from `store` (Dynamo §4.6). */
   readonly hints: HintStore;
-  /** The versions that some peer may lack, tracked only under staleness bounds. The array is replaced, never mutated. */
+  /** Versions that a peer may still lack. Tracked only under bounded staleness. Never mutated in place. */
   debts: readonly UndeliveredVersion[];
   /** For each key, the version that each replica is known to hold. Tracked only for data types that need it. */
   readonly confirmed: Map<Key, readonly (DynamoVersion | null)[]>;
-  /** For each peer, the time up to which all its writes have arrived here, by this replica's monotonic clock. */
+  /** For each peer, the time up to which all its writes have arrived here, on the local monotonic clock. */
   readonly upTo: Micros[];
   /**
    * The latest writes that this replica has seen from each client, kept so that a retried write gets its original

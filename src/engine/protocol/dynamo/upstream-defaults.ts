@@ -72,7 +72,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { commitLog: 'periodic' } },
   },
   {
-    // DataStax Java driver 3.8, "Query timestamps": the client stamps writes since native protocol 3.
+    // Clients timestamp writes since native protocol v3 (DataStax Java driver 3.8, "Query timestamps").
     id: 'stamp',
     modes: ['ap', 'tunable'],
     whose: 'cassandra',
@@ -127,7 +127,7 @@ function threeReplicas(
   const { n, perRegion, age, darkAfter } = setup.settings as DynamoScenarioSettings;
   // Bounded staleness (`age`, `darkAfter`) needs every host to store every key, so do not limit the replica count.
   if (age === true || darkAfter !== undefined) return null;
-  // If the scenario sets `n` or `perRegion`, keep that setting. Never add the other: they are mutually exclusive.
+  // Keep the scenario's own `n` or `perRegion`. The two are mutually exclusive.
   if (n !== undefined) return { n };
   if (perRegion !== undefined) return { perRegion };
   const outside = outsideOf(setup);

@@ -60,8 +60,8 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
 }
 
 /**
- * True for messages that must not be duplicated: a forwarded request and its reply. Otherwise one copy could be refused
- * while the other takes effect.
+ * True for messages that the network must not duplicate: a forwarded request and its reply. A duplicated request could
+ * be both refused and executed.
  */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';

@@ -278,8 +278,7 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // Any chain may become the longest, so all rank equally. A payment counts as lost only if it is in no replica's
-  // chain.
+  // Equal ranks, since any chain may yet win. So a payment is lost only if no replica's chain has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -302,7 +301,7 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop unaffordable payments after each journal record, so that a later deposit cannot revive them.
+      // Drop unaffordable payments after each replayed record, so that a later deposit cannot revive them.
       dropConflicts(state);
     }
     return state;

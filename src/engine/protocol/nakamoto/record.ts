@@ -74,8 +74,8 @@ function inspect(state: NakamotoState): NakamotoInspection {
 }
 
 /**
- * How many mean block intervals to wait for the next block, which resolves a fork. Mining times are exponential, so
- * only about one wait in a million (e^-14) is longer.
+ * Time allowed for the next block to resolve a fork, in mean block intervals. Mining times are exponential, so only
+ * about one block in a million (e^-14) takes longer.
  */
 const INTERVALS = 14;
 

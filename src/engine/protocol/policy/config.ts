@@ -33,10 +33,7 @@ export interface PolicyConfig {
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
-/**
- * Health checks run three times within the shortest `silentAfter` timeout, so that a reachable replica never appears
- * silent.
- */
+/** A third of the shortest `silentAfter` timeout, so that a reachable replica never appears silent. */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(
     ...activeRules(policy).map(({ when }) =>

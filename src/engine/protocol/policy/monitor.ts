@@ -16,7 +16,7 @@ interface Interval {
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /** By peer: when its last message arrived (`heardAt`), and the send time of each unanswered request (`awaited`). */
+  /** Per peer: when it was last heard from, and when each request that it has not yet answered was sent. */
   readonly heardAt: Micros[];
   readonly awaited: Map<OperationId, Micros>[];
 }

@@ -38,7 +38,7 @@ const isHealthCheck = ({ kind }: Message): boolean => kind === HEALTH_CHECK.kind
 export const ruleOf = (state: object | undefined): RuleInForce | null =>
   state && 'policy' in state ? (state as State).policy.rule : null;
 
-/** Extends the protocol's message metadata to cover health checks, which bypass the host's queue like heartbeats. */
+/** Wraps a protocol so that it recognises health checks. Like heartbeats, they bypass the host's queue. */
 function withHealthChecks(inner: Protocol<ProtocolTypes>): Protocol<ProtocolTypes> {
   return {
     ...inner,
@@ -84,8 +84,7 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica is already the leader, so just change the voters, at once. If another replica takes over at the same
-  // time, `yields` lets that replica win.
+  // Already the leader, so only change the voters. `yields` lets a concurrent takeover by another replica win.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 
@@ -102,7 +101,7 @@ export function createPolicyWrapper(
     return kind === 'request' || kind === 'copy';
   };
 
-  // Derive each rule's configuration only once, because the wrapped protocol may use its identity as a cache key.
+  // Cache each rule's config object, because the wrapped protocol may use that object as a cache key.
   const derived = new WeakMap<RuleInForce, { readonly from: object; readonly config: object }>();
   const configUnder = (rule: RuleInForce | null, from: object): object => {
     if (!withLevels || (rule?.read ?? rule?.write) === undefined || !rule) return from;

@@ -17,7 +17,7 @@ import type { Same } from '../../validation/same-type.ts';
 export interface RuleCondition {
   /** Client requests per second that reach this replica. */
   load?: number;
-  /** Fraction of this replica's requests to other replicas that got no reply within `lateAfter`. */
+  /** The fraction of this replica's requests to its peers that were not answered within `lateAfter`. */
   late?: number;
   /** Matches if at least this many peers, or all the listed hosts, have not been heard from for `silentAfter`. */
   silent?: number | string[];
@@ -59,8 +59,7 @@ export interface PolicySettings {
 
 const optional = v.exactOptional;
 /**
- * A duration in an adaptive policy, from 30 ms to 60 s. The bounds limit the number of timers, health checks and stored
- * intervals.
+ * A duration in an adaptive policy: 30 ms to 60 s, to bound the cost of its timers, health checks and stored intervals.
  */
 const interval = micros(30_000, 60_000_000);
 const hosts = listSchema(id, LIMITS.hosts, 1);

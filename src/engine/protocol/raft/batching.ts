@@ -7,7 +7,7 @@ import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
-/** Client id offset that keeps the operation ids of batch commands distinct from all others. */
+/** Added to a client id to give each batch an operation id that no other request has. */
 const BATCHES = 4 * CALLERS;
 
 /** Builds the request that applies a key's queued changes as one batch. `first` is the id of the oldest change. */

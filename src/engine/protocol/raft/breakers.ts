@@ -70,8 +70,8 @@ export function admitThroughBreakers(
     isOpen(breaker, now) || (breaker.trial !== undefined && isUnderWay(breaker.trial));
   if (known.some(([, breaker]) => bars(breaker))) return null;
   if (known.length === 0) return breakers;
-  // The circuit breakers are half-open, so this request becomes their trial request. They block other requests for
-  // another `pause`, unless the trial gets a reply first.
+  // The breakers are half-open, so let this request through as a trial. Block others for another `pause`, or until the
+  // trial gets a reply.
   const tried = known.map(
     ([service, one]) => [service, { ...one, triesAt: now + pause, trial: id }] as const,
   );

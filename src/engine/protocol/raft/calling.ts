@@ -41,7 +41,7 @@ const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
 
 /**
  * True if the operation will still get a reply or time out: this leader is committing it, or it awaits a service call
- * that has a timeout.
+ * with a timeout.
  */
 function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
@@ -59,7 +59,7 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-/** This replica's pending calls to `service` and its circuit breaker's state. Null unless it is the leader. */
+/** The leader's pending calls to `service`, and the state of their circuit breaker. Null on other replicas. */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
   if (!state.calledIn) return null;

@@ -23,7 +23,7 @@ function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext
     if (message.kind !== 'forward' || !isDraining(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (input.kind === 'timeout') {
-    // The `ship` timer needs no handler, because due entries are sent to the learners after every input.
+    // The `ship` timer only wakes the replica: due entries are sent to learners after every input anyway.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     open(state, context);
   } else if (input.kind === 'invoke') {
@@ -43,8 +43,8 @@ export const raftExtension: Extension = {
     answerOwnReads(state, context);
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
-    // Postpone membership changes while a leadership transfer waits for pending requests. Otherwise a leader that is
-    // being removed from the voters would step down before the transfer is done.
+    // Postpone membership changes while a leadership transfer waits for pending requests: a leader removed from the
+    // voters would step down mid-transfer.
     if (!isDraining(state)) changeMembers(state, context);
     ship(state, context);
   },

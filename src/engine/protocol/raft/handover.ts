@@ -9,14 +9,14 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * At a mode switch, a version that never reached the Raft log must lose to every logged one. This factor scales its
- * timestamp below 1 (the lowest term) without losing precision.
+ * Scales a timestamp below 1 (the lowest term) without losing precision. At a mode switch, a version that never reached
+ * the Raft log then loses to every logged one.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Exports the data for a mode switch, with the whole log applied, even uncommitted entries. Each timestamp is (term,
- * index), far below any clock time, so any later write wins.
+ * Exports the data for a mode switch, including uncommitted log entries. Versions are stamped with (term, index), which
+ * is far below any clock time, so later writes override them.
  */
 export function exportVersions(
   state: RaftState,
@@ -67,7 +67,7 @@ export function exportVersions(
   return [...versions, ...unmerged.map(aged)];
 }
 
-/** At a mode switch, merges a CRDT's value from the Raft log with local changes that never reached the log. */
+/** At a mode switch, merges two values of a CRDT: the one in the Raft log and this replica's own. */
 function joinedWith(
   version: HeldVersion,
   own: HeldVersion | undefined,

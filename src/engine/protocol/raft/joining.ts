@@ -1,6 +1,6 @@
 /**
- * Raft for a service that just switched from another protocol. Each replica starts with an empty log and sends its old
- * data to the leader. Before serving, the leader waits for a majority's data, and briefly for the rest.
+ * Starts Raft after a switch from another protocol. Each replica has an empty log and sends its old data to the leader,
+ * which serves once it has a majority's data and has waited briefly for the rest.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
@@ -18,8 +18,8 @@ import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
 import { carries, serves } from './wire.ts';
 
 /**
- * The configuration of a replica that joins Raft at a mode switch. `brings` holds the versions that it had at the
- * switch; as part of the configuration, they survive crashes.
+ * Configuration of a replica that switches to Raft from another mode. `brings` holds its data from before the switch,
+ * kept here so that it survives crashes.
  */
 export interface JoiningConfig extends RaftConfig {
   readonly brings: readonly HeldVersion[];
@@ -29,15 +29,15 @@ export interface JoiningConfig extends RaftConfig {
 export interface JoiningState extends RaftState {
   readonly brings: readonly HeldVersion[];
   readonly since: Micros;
-  /** The term and time at which this replica last sent the leader its data from before the switch to Raft. */
+  /** When this replica last sent the leader the data that it held before the switch to Raft. */
   told: { readonly term: number; readonly at: Micros };
   /** When this replica became leader; null if it is not the leader. */
   leadsSince: Micros | null;
 }
 
 /**
- * Fake client id for the command that opens the service to clients after a switch to Raft. With a client id, the
- * command is deduplicated like any retried request.
+ * Fake client id for the command that starts serving clients after a switch to Raft. It lets retries of that command be
+ * deduplicated.
  */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
@@ -68,8 +68,8 @@ function submitVersions(state: JoiningState, context: RaftContext): void {
 }
 
 /**
- * After a switch to Raft, the leader collects each replica's existing data. This opens the service to clients once all
- * replicas have sent theirs, or once a majority has and an election timeout has passed.
+ * After a switch to Raft, starts serving clients once every replica has sent its old data to the leader. After an
+ * election timeout, a majority is enough.
  */
 function open(state: JoiningState, context: RaftContext): void {
   const { open: isOpen, brought } = state.machine as Merging;
@@ -129,8 +129,8 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Data from before the switch to Raft (`brings`) is not in the log at first. Until it is committed, report it as
-    // hints, so that the metrics count it as pending.
+    // Report data from before the switch to Raft (`brings`) as hints until it is committed, so that the metrics count
+    // it as pending.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

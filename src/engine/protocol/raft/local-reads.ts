@@ -15,7 +15,7 @@ import type { LeaderState, RaftState, RaftTypes } from './state.ts';
 
 type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'whenStale'>;
 
-/** The leader's record of one follower's clock readings, used to bound how stale that follower's local reads can be. */
+/** The leader's record of a follower's clock, used to bound the staleness of that follower's reads. */
 interface FollowerClock {
   /**
    * A clock reading from the follower, and when the leader received it. It cannot be used to bound staleness until a
@@ -43,7 +43,7 @@ export const ageOf = (state: object, now: Micros): Micros =>
 
 const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
 
-/** The leader's state if it has committed an entry in its term, and so knows all earlier commits; otherwise null. */
+/** The leader's state, once it has committed an entry in its term and so knows all earlier commits. Otherwise null. */
 const leading = ({ role, log, commitIndex, term }: RaftState): LeaderState | null =>
   role.kind === 'leader' && termAt(log, commitIndex) === term ? role : null;
 
@@ -52,8 +52,8 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // `mark` tells a follower that the log up to `commitIndex` was current at a given time. If the follower gets the log
-  // in batches, renew the mark only once its batch reaches that index.
+  // `mark` tells the follower that the log up to `index` was current at `time`. If entries are sent in batches, keep
+  // the old mark until a batch includes `commitIndex`.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -128,8 +128,8 @@ export function createLocalReadsRaft(
         const { request } = input;
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
-        // This replica is too stale, so refuse the read or pass it to the leader. If the client has seen a newer forced
-        // takeover (`epoch`), the leader is stale too, so always refuse.
+        // This replica is too stale, so refuse the read or forward it to the leader. Always refuse if the client has
+        // seen a later forced takeover, since this replica's leader is then stale too.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

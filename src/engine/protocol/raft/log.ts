@@ -48,8 +48,7 @@ export function agrees(log: Log, index: number, term: number): boolean {
 
 export function appendEntry(log: Log, entry: RaftEntry): void {
   const retained = log.length - log.first;
-  // Clones of a log share one `entries` array. If it is longer than this log, because a clone appended to it or this
-  // log was truncated, copy it before appending.
+  // Copy the shared `entries` array if a clone has appended to it or this log was truncated.
   if (log.entries.length !== retained) log.entries = log.entries.slice(0, retained);
   log.entries.push(entry);
   log.length++;

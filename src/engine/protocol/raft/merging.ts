@@ -1,7 +1,6 @@
 /**
- * Carries a service's data over when it switches to Raft. Each replica submits its old data as a log entry, and
- * requests are refused until a majority's data is merged. Data that arrives later is ignored for keys written since the
- * switch (except CRDTs), so that no reply is contradicted.
+ * Carries data over when a service switches to Raft. Requests are refused until a majority has logged its old data. Old
+ * data that arrives late never overwrites a new write (CRDTs merge), so earlier replies stay valid.
  */
 import { compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
@@ -23,8 +22,8 @@ import type { StateMachine } from '../state-machine/types.ts';
 import { majority } from './state.ts';
 
 /**
- * A log command used after a switch to Raft. It carries the data that one replica held before the switch, or is `open`,
- * which opens the service to clients. The inherited `op` field is unused.
+ * A log command used after a switch to Raft: either one replica's data from before the switch, or `open`, which starts
+ * serving clients. The inherited `op` is unused.
  */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';

@@ -111,7 +111,7 @@ type RaftPayload =
       };
       /** True if this replies to an AppendEntries that carried entries; false if it replies to a heartbeat. */
       readonly copied: boolean;
-      /** The sender's monotonic time, included if reads report a staleness bound (local-reads.ts). */
+      /** The sender's monotonic clock. Sent only if reads report how stale they may be (local-reads.ts). */
       readonly time?: Micros;
       readonly serves: OperationId;
     }

@@ -5,7 +5,7 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: Call;
-  /** The key whose state machine made this call. */
+  /** The key whose pending request needs this call. */
   readonly by: Key;
   readonly since: Micros;
   readonly attempts: number;
@@ -76,8 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment has moved to a new stage that makes the same call. Reset the call's backoff and timeout, but keep
-      // its attempt count.
+      // A new stage of the payment makes the same call. Restart its backoff and timeout; keep its attempts.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -103,7 +102,7 @@ export function retryCallSoon(
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // A refusal should not lengthen the backoff, so undo the increment of `pauses` that `sendCall` made.
+  // `sendCall` already counted a backoff step. Undo that, since a refusal should not lengthen the backoff.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,
@@ -119,7 +118,7 @@ export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out
   else out.cancelTimer('call');
 }
 
-/** Builds the log command that stores the result of a call to another service, in the value that is waiting for it. */
+/** Builds the log command that records another service's reply under the key that made the call. */
 export function callResultCommand(
   { call, by }: OutboundCall,
   answer: Returned,

@@ -27,8 +27,8 @@ const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
 };
 
 /**
- * Builds the description (`RunningRecord`) through which the engine creates and inspects Raft replicas. If `extension`
- * is null, they support neither snapshots nor membership changes.
+ * Describes how the engine creates and inspects Raft replicas. Without an `extension`, they support neither snapshots
+ * nor membership changes.
  */
 export const runningRaft = (
   extension: Extension | null,

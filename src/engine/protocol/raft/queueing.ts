@@ -18,10 +18,7 @@ import type { RaftState, RaftTypes } from './state.ts';
 interface Open {
   readonly request: Request;
   readonly until: Micros;
-  /**
-   * Set while the request waits in the queue after Raft refused it. Holds the refusal, and the term and leader at that
-   * time.
-   */
+  /** Set while the request is queued after a refusal: that refusal, and the term and leader at the time. */
   readonly queued?: {
     readonly reply: Reply;
     readonly term: number;

@@ -16,8 +16,7 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // True if `origin` is a learner that gets the log in batches. The leader serves its reads, so that they need not wait
-  // for the next batch.
+  // The leader serves reads for a learner that gets the log in batches, to save waiting for the next batch.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).

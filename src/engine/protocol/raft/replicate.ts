@@ -36,7 +36,7 @@ export function sendAppend(
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  // If the entries that the receiver needs are compacted, send a heartbeat at index 0, which every log matches.
+  // If the entries that the follower needs are compacted, send a heartbeat at index 0, which every log matches.
   const prevLogIndex = isCompacted ? 0 : progress.next - 1;
   const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
   const entries = keepsUp
@@ -56,8 +56,8 @@ export function sendAppend(
 }
 
 /**
- * Starts a round of heartbeats. Once a majority acknowledges the round, this replica knows that it was still the leader
- * when the round began. The round's id is its start time, raised if needed to be unique.
+ * Starts a heartbeat round. A majority's acknowledgement proves that this replica was still the leader when the round
+ * began.
  */
 export function startRound(
   state: RaftState,
@@ -111,8 +111,8 @@ const matchOf = (progress: ReplicationProgress): number => progress.match;
 const ackedOf = (progress: ReplicationProgress): number => progress.acked;
 
 /**
- * The highest value that a majority of the voters has reached, but at least `known`. `valueOf` gives a replica's match
- * index or its acknowledged heartbeat round. During joint consensus, both voter groups need a majority.
+ * The highest match index or heartbeat round (per `valueOf`) that a majority of voters has reached, but at least
+ * `known`. In joint consensus, both voter groups need a majority.
  */
 function reachedByMajority(
   state: RaftState,
@@ -172,11 +172,10 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // The leader steps down if no majority responds within `limit`. Count from when the last acknowledged heartbeat was
-  // sent (`round`), so that network delay cannot extend its leadership.
+  // The leader steps down `limit` after sending the last heartbeat that a majority acknowledged. Timing from the send
+  // (`round`) keeps network delay from extending its leadership.
   const limit = config.electionTimeoutMax;
-  // If the clock was set back, the send time `round` is in the future. Cap the wait so that the leader still steps
-  // down.
+  // Cap the wait: if the clock was set back, `round` is in the future and would delay stepping down.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }
@@ -197,8 +196,8 @@ export function advanceCommit(state: RaftState, lead: LeaderState, context: Raft
 }
 
 /**
- * Returns the session's stored reply for a duplicate request, or null for a new one. A request older than the
- * session's latest gets `unknown`, since its outcome is forgotten.
+ * Returns the stored reply if the request is a duplicate, else null. Only a client's latest reply is stored, so older
+ * requests get `unknown`.
  */
 export function knownReply(
   state: RaftState,

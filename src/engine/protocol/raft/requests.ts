@@ -64,8 +64,8 @@ function hold(state: RaftState, context: RaftContext, request: Request): void {
 }
 
 /**
- * Counts the reachable members by sending pre-vote requests. It starts no election, because elections triggered by
- * client requests rather than randomized timers could split the vote (§5.2).
+ * Probes which members are reachable, using pre-vote requests. It never starts an election, since elections that are
+ * not triggered by randomized timers could split the vote (§5.2).
  */
 function probePeers(state: RaftState, context: RaftContext, serves: OperationId): void {
   const round = state.asking.round + 1;

@@ -19,7 +19,7 @@ export interface RaftScenarioSettings {
   heartbeat?: Micros; // Default: 50 ms.
   preVote?: boolean;
   checkQuorum?: boolean;
-  /** How long a replica without a leader probes its peers before it replies `no-leader`. */
+  /** How long a replica that knows of no leader probes its peers before telling the client `no-leader`. */
   gather?: Micros; // Default: 100 ms.
   /** With `checkQuorum`, a replica that hears from its leader ignores vote requests and keeps its term. */
   stickyLeader?: boolean;
@@ -47,7 +47,7 @@ export interface RaftScenarioSettings {
   maxAge?: Micros;
   /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
-  /** Whether a replica too stale for `maxAge` or `session` forwards the read to the leader (default) or refuses it. */
+  /** What a replica too stale for `maxAge` or `session` does with a read. Default: forward to the leader. */
   whenStale?: 'forward' | 'refuse';
   /** How often the leader sends log entries to each learner, keyed by host. Default: 0 (immediately). */
   shipEvery?: Record<string, Micros>;
@@ -131,7 +131,7 @@ export function checkRaft(
   const { electionTimeoutMin, electionTimeoutMax } = raftConfig([], settings);
   const { elapsed, members, shipEvery = {}, start = {} } = settings as RaftScenarioSettings;
   const problem =
-    // A scenario may set only one of the two timeouts, so compare them with the defaults filled in.
+    // A scenario may set just one of the two timeouts, so fill in the defaults before comparing them.
     ordered(electionTimeoutMin, electionTimeoutMax, path, [
       'electionTimeoutMin',
       'electionTimeoutMax',

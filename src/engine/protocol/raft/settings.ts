@@ -62,8 +62,8 @@ export interface RaftConfig {
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
   /**
-   * How long a request waits for a leader. If 0, a replica with no leader just probes its peers, with timeout `gather`,
-   * and then refuses the request.
+   * How long a request waits for a leader. If 0, a leaderless replica refuses it after probing its peers for at most
+   * `gather`.
    */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;

@@ -16,7 +16,7 @@ import type { RaftContext, LeaderState, RaftState } from './state.ts';
 export const operationOf = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
-/** Lists the operation ids of the log entries up to `index`. The list is chunked so that snapshots can share chunks. */
+/** The operation ids of the log entries up to `index`, in chunks that successive snapshots can share. */
 export function operationsUpTo(
   { compacted, log }: RaftState,
   index: number,
@@ -63,8 +63,8 @@ function persistSnapshot(
 }
 
 /**
- * Compacts the older half of a long log, keeping the rest for lagging followers (as in etcd). No sync is needed: the
- * disk keeps the old entries until it has the snapshot.
+ * Compacts the older half of a long log, keeping the rest for lagging followers (as in etcd). Needs no fsync, since the
+ * old entries stay on disk until the snapshot is written.
  */
 export function compact(state: RaftState, context: RaftContext): void {
   const { log, lastApplied } = state;
@@ -137,8 +137,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Refuse a snapshot from an old term explicitly. Otherwise a sender that has since been re-elected would see its
-    // own term in the reply and take it for success.
+    // Refuse an old term's snapshot explicitly. The reply's term is not enough: a sender re-elected since then would
+    // see its current term and assume success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

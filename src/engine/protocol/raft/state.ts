@@ -77,7 +77,7 @@ export interface LeaderState {
   /** The newest heartbeat round acknowledged by a majority. */
   confirmed: Round;
   reads: PendingRead[];
-  /** The last log entry as a one-element array, which the journal and messages reuse to avoid allocations. */
+  /** The last log entry in a one-element array, shared by the journal and messages to avoid allocations. */
   newest: readonly RaftEntry[];
   /** When the current wait for an fsync began; null if the whole log is on disk. */
   syncingSince: Micros | null;
@@ -102,7 +102,7 @@ export interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */
   readonly readIndex?: number;
-  /** Set during a leadership transfer, so that the replica still awaits the old leader's reply after the handover. */
+  /** Keeps the request pending after a leadership transfer, because the old leader will still reply. */
   readonly outlastsLeader?: true;
 }
 
@@ -186,8 +186,8 @@ export const FOLLOWER: RaftRole = { kind: 'follower' };
 export const majority = ({ length }: readonly unknown[]): number => Math.floor(length / 2) + 1;
 
 /**
- * Counts the voters for which `reached` is true, and the majority needed (§5.2). During joint consensus there are two
- * groups of voters, and it reports the one that is further from its majority.
+ * Counts the voters that pass `reached`, and the majority needed (§5.2). During joint consensus, reports on whichever
+ * configuration is further from its majority.
  */
 export function gathered(
   { configuration }: RaftState,

@@ -58,10 +58,7 @@ function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: T
   return next * members.length + self;
 }
 
-/**
- * Forces this replica to become leader after `delay`. If it is already the leader, it steps down first, unless `delay`
- * is 0.
- */
+/** Forces this replica to become leader after `delay`. If it already leads, it steps down during the delay. */
 export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
   const { members, delay, order = nextOrder(state) } = takeover;
   const { log } = state;
@@ -82,14 +79,14 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` replaces the state machine. Put the original back, because it records which keys changed in this step.
+  // Keep the original state machine, which `install` replaces: it records which keys changed in this step.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
   if (state.role.kind === 'leader') {
     startRound(state, state.role, context);
-    // Waiting reads are normally served when followers acknowledge a heartbeat. If this leader is now the only voter,
-    // no acknowledgement will come, so serve them now.
+    // If this leader is now the only voter, no heartbeat acknowledgement will come to release the waiting reads, so
+    // serve them now.
     confirmRounds(state, state.role, context);
     advanceReads(state, state.role, context);
     abortTransfer(state, state.role, context);
@@ -151,8 +148,7 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // Do not pass a snapshot that announces a takeover (`invitation`) on to Raft, which would assume that its sender is
-    // the leader.
+    // Keep a takeover announcement (`invitation`) away from Raft, which would mistake its sender for the leader.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;

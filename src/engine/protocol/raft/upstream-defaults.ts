@@ -13,7 +13,7 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     },
   },
   {
-    // As in etcd (v3_server.go, linearizableReadLoop), any member gets the read index, applies up to it, then reads.
+    // As in etcd (v3_server.go, linearizableReadLoop), any member can serve a read using ReadIndex.
     id: 'reads',
     modes: ['cp'],
     whose: 'etcd',

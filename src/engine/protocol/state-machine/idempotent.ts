@@ -5,7 +5,7 @@ import type { StateMachine } from './types.ts';
 
 export interface IdempotentState {
   readonly inner: object;
-  /** The keys written since this list was last emptied. The Raft wrapper in raft/calling.ts reads and empties it. */
+  /** Recently written keys. raft/calling.ts reads and clears this list. */
   changed: readonly Key[];
 }
 
@@ -15,10 +15,7 @@ export interface Pending extends Reply {
 }
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
-/**
- * Looks up the outcome of operation `id` in the stored value that `reply` carries, and returns `reply` with that
- * outcome. Null if none is recorded yet.
- */
+/** Returns `reply` with the outcome that the stored value records for operation `id`, or null if none. */
 export function recordedReply(
   kindOf: KindOf,
   reply: Reply,

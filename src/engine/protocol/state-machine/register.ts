@@ -57,12 +57,12 @@ function outcomeOf(
   return content;
 }
 
-/** An upper bound on Raft terms. `writerOf` leaves room for this many ids, one per term. */
+/** Upper bound on Raft terms. `writerOf` reserves one CRDT author id for each term. */
 const TERMS = 2 ** 16;
 
 /**
- * Base author id for CRDT changes in a Raft log that started at `since`; each leader adds its term. Ids start at the
- * replica count (`copies`), so they never collide with replica ids.
+ * The base author id for CRDT changes in a Raft log begun at `since`. A leader's author id is this plus its term.
+ * Adding the replica count (`copies`) avoids collisions with replica ids.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
@@ -145,8 +145,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // The data type itself deduplicates calls from other services. Raft's client sessions cannot, because these calls
-    // arrive out of order.
+    // Calls from other services arrive out of order, so the data type deduplicates them instead of Raft's client
+    // sessions.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

@@ -56,8 +56,8 @@ function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[]
 }
 
 /**
- * A Byzantine strategy that acts at random. It picks two possibly forged proposals and sends each replica one, both or
- * neither. Its votes are random too.
+ * Random Byzantine behaviour: picks two proposals, possibly forged, and sends each replica one, both or neither. Votes
+ * are random too.
  */
 const random: Equivocation = {
   proposals(state, real, to) {

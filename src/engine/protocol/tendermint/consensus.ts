@@ -64,8 +64,8 @@ export function schedule(state: TendermintState, timer: TendermintTimer, out: Te
 }
 
 /**
- * Cancels the round's timeouts, so their handlers need not check that it is still current (Algorithm 1, lines 58, 62,
- * 66).
+ * Cancels the round's timeouts. This replaces the paper's checks that the round is still current (Algorithm 1, lines
+ * 58, 62, 66).
  */
 function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
   for (const timer of state.scheduled) out.cancelTimer(timer);
@@ -140,8 +140,8 @@ const uponPrevotesForBlock: Rule = (state, out) => {
 };
 
 /**
- * Updates the valid block when 2f + 1 prevotes for a past round arrive late (Algorithm 1, lines 42-43). Otherwise this
- * replica would propose other blocks, which locked replicas refuse.
+ * Updates the valid block when 2f + 1 prevotes for a past round arrive late (Algorithm 1, lines 42-43). Without this,
+ * the replica would propose blocks that locked replicas refuse.
  */
 const uponEarlierPrevotes: Rule = (state) => {
   const proposal = proposalsIn(state).find(
@@ -223,8 +223,7 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Drops logged messages that peers do not need to catch up. Losing old precommits is safe: validators stay locked on a
- * decided block.
+ * Drops old messages that no peer needs. Old precommits can go too, because validators stay locked on a decided block.
  */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
@@ -272,8 +271,8 @@ export function logMessage(state: TendermintState, message: Signed): void {
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
   for (const message of log) {
     logMessage(state, message);
-    // Check for a decision even after a duplicate message: precommits that arrived before the replica reached this
-    // height were stored but not acted on.
+    // Check for a decision even if the message is a duplicate. Its first copy may have arrived before the replica
+    // reached this height, and only been stored.
     if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
   }
 }

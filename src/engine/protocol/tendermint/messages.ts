@@ -28,10 +28,7 @@ export type Signed = BlockProposal | Vote;
 export type TendermintMessage =
   | Transaction
   | Signed
-  /**
-   * Periodic gossip: the consensus messages that the sender holds for its current height, and its own clients'
-   * requests.
-   */
+  /** Periodic gossip of the sender's consensus messages for its current height, and its clients' requests. */
   | {
       readonly kind: 'gossip';
       readonly height: number;

@@ -24,7 +24,7 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /** The Byzantine replicas. A correct replica never uses this list to learn which of its peers are faulty. */
+  /** The Byzantine replicas. Correct replicas do not use this list to detect faulty peers. */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
   /** Seed for the `random` equivocation strategy. */
@@ -69,7 +69,7 @@ export interface TendermintState extends Consensus, Applied {
   pending: readonly Signed[];
   /** Messages for the first round of the next block height, sent by replicas that decided the current block sooner. */
   early: readonly Signed[];
-  /** The timeouts already scheduled in this round. The paper's "for the first time" rules set each only once. */
+  /** The timeouts already scheduled in this round. The paper schedules each only once per round. */
   scheduled: readonly TendermintTimer[];
   /**
    * The replicas heard from in the current and in the previous heartbeat interval. Used only by the injected bug
@@ -122,7 +122,7 @@ export const sealed = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => ({
 export const blockOf = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
   sealed({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
 
-/** True if a block's id is its hash. Votes refer to ids, so a forged id could steal another block's votes. */
+/** True if a block's id matches its hash. Votes name blocks by id, so a forged id could steal votes. */
 export const isSealed = (block: LedgerBlock): boolean => block.id === hashOf(block);
 
 /**

@@ -90,7 +90,7 @@ function step(state: TendermintState, input: Input<TendermintTypes>, out: Tender
   else if (input.kind === 'timeout') onTimeout(state, input.timer, out);
   else if (input.kind === 'started' && state.round >= 0) schedule(state, 'propose', out);
   if (isBeat || input.kind === 'started') out.setTimer('gossip', heartbeat, heartbeat);
-  // Skip the consensus rules if a message added nothing to the log, as is true of most gossip.
+  // Skip the consensus rules if a message brought no new proposal or vote, as with most gossip.
   if (input.kind !== 'deliver' || state.log !== log || round < 0) applyRules(state, out);
 }
 

@@ -139,7 +139,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   ofKind('text', dynamo('replays-positions', 'same-knowledge-same-answer', MERGING)),
   dynamo('promise-not-synced', 'serial-is-linearizable', {
     ...SERIAL,
-    // Frequent short crashes: this bug needs an acceptor to restart between one Prepare and a rival's Propose.
+    // Crash often and briefly: an acceptor must restart between one proposer's Prepare and another's Propose.
     weather: { ...CALM, crash: 60, block: 3 },
     downtime: SECOND / 1000,
     pace: SECOND / 10,

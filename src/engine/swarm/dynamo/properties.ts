@@ -25,8 +25,8 @@ const dynamoSettings = ({ service }: SwarmConditions): DynamoScenarioSettings =>
   service.settings.dynamo ?? {};
 
 /**
- * True if no client violated read-your-writes or monotonic reads. The other session guarantees are not checked, because
- * other clients' writes may arrive out of order.
+ * True if read-your-writes and monotonic reads held for every client. Skips the other session guarantees, because other
+ * clients' writes may arrive out of order.
  */
 const ownWritesStayed = ({ simulation }: SwarmObservation): boolean =>
   simulation.scenario.clients.every((_, client) => {
@@ -169,8 +169,8 @@ const canBeMet = (conditions: SwarmConditions): boolean => {
 };
 
 /**
- * True if a replica that missed a write is sure to get it eventually. That needs anti-entropy, or else hinted handoff
- * in a run with no crash or mode switch, since either can leave the replica without a hint.
+ * True if a missed write is sure to be repaired: by anti-entropy, or by hinted handoff if there is no crash or mode
+ * switch, which can lose hints.
  */
 const repairs = (conditions: SwarmConditions): boolean => {
   const { antiEntropyInterval = 1, hintedHandoff } = dynamoSettings(conditions);
@@ -231,8 +231,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: replacedWhatTheySaw,
   }),
   safety('own-writes-stay', {
-    // This property needs each client to be served by its own replica throughout. So it is checked only in AP mode,
-    // with the key on every host, and without crashes or clock skew.
+    // Each client must always be served by its local replica. That requires AP mode, the key on every host, no crashes
+    // and no clock skew.
     given: (conditions) =>
       conditions.service.mode === 'ap' &&
       quorumsOf(conditions).owners.length === conditions.service.hosts.length &&
@@ -242,7 +242,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Retries are deduplicated in only two cases: under Paxos, or with a fixed coordinator and no crashes.
+    // Retries are deduplicated only by Paxos, or by a fixed coordinator in a run without crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

@@ -75,7 +75,7 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
   raft('truncate-always', 'leader-completeness', { weather: { hold: 20, delay: 20 } }),
   raft('majority-of-reachable', 'leader-completeness', { weather: { cut: 40 } }),
   raft('snapshot-without-sessions', 'exactly-once', {
-    // Snapshot after every entry, so that snapshots are often sent. Paused hosts handle messages late and out of order.
+    // Snapshot after every entry so that snapshots are sent often. Pauses delay and reorder messages.
     raft: { snapshotAfter: 1 },
     weather: { pause: 60, crash: 0, loss: 20 },
     pace: SECOND,
@@ -96,8 +96,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { cut: 60 },
   }),
   raft('membership-before-own-term-commit', 'leader-completeness', {
-    // This bug shows with four voters: two successive leaders each remove a different voter, which leaves two
-    // majorities that do not overlap. That takes two partitions, each right after an election.
+    // The bug needs four voters and two partitions, each right after an election. Two successive leaders then remove
+    // different voters, which leaves two disjoint majorities.
     raft: {
       membership: 'single-server',
       preVote: true,

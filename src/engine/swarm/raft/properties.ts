@@ -55,8 +55,8 @@ function appliedOnce(
 }
 
 /**
- * The voters in the scenario's last membership request. Null if an older request might win instead: a host was down or
- * paused at the time, or a crash or leadership transfer followed.
+ * The voters that the scenario last requested. Null if that request may not take effect: a host was down or paused
+ * then, or a crash or leadership transfer followed.
  */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();

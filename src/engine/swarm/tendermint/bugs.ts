@@ -17,8 +17,8 @@ const tendermint = (name: TendermintBug, aim: BugProfileOverrides): Bug => ({
 
 export const TENDERMINT_BUG_CASES: readonly Bug[] = [
   tendermint('votes-of-reachable', { weather: { cut: 40 } }),
-  // The `lock-forgotten` bug shows only if one replica decides a block while the others start a new round. Lost votes
-  // and very short timeouts bring that about, so no other faults are injected.
+  // `lock-forgotten` needs one replica to decide a block while the others start a new round. Message loss and very
+  // short timeouts are enough to cause that.
   tendermint('lock-forgotten', {
     places: 4,
     weather: CALM,

@@ -87,8 +87,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
   'one-way-slow': { settings: [policy('every', ms(5000))], timeline: ONE_WAY },
-  // A double spend. Client Kabir's payment reads the balance, client Meera's faster payment (at level ONE) then
-  // completes, and only afterwards does Kabir's payment write.
+  // A double spend: Meera's fast payment (level ONE) completes between the read and write of Kabir's.
   money: {
     settings: ALL_AT_ONCE,
     timeline: [pays('meera', 400, ms(2540)), pays('kabir', 300, ms(2500))],
@@ -97,8 +96,8 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 };
 
 /**
- * Returns a function that declares a metric's expected range under one preset of settings (`strategy`) and one scenario
- * variant. `at` is the simulated time at which to measure.
+ * Returns a function that declares a metric's expected range, for a preset of settings (`strategy`) and a scenario
+ * variant, at simulated time `at`.
  */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimsOn<typeof READINGS>({
@@ -121,13 +120,13 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // The policy keeps half the clients at QUORUM, so it has 50 to 200 fewer stale reads than always using ONE.
+  // The policy keeps half the clients at QUORUM, which gives 50 to 200 fewer stale reads than level ONE.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // A replica switches policy rules up to 30 times in 30 s, but at most 4 times if each rule must last 10 s.
+  // In 30 s a replica changes policy rule up to 30 times. Holding each rule for 10 s limits that to 4.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),

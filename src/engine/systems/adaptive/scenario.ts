@@ -45,7 +45,7 @@ export const policy = (field: string, value: Setting['value']): Setting => ({
   value,
 });
 
-/** Settings that enable only the policy `rules`. While no rule applies, reads and writes use `level` (default QUORUM). */
+/** Settings that enable only the given policy rules. `level` (default QUORUM) is used when none applies. */
 const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...(level
     ? ['read', 'write'].map((field) => ({ path: `services.shop.${field}`, value: level }))

@@ -59,8 +59,8 @@ const hyderabad = { site: 'hyderabad' } as const;
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Recovery time (RTO) is measured for the clients at the standby's site, Hyderabad. The clients at the primary's site
-  // are never redirected to the standby, so the failover does not help them.
+  // Recovery time (RTO) is measured in Hyderabad, the standby's site. Clients at the primary's site are never
+  // redirected, so failover does not help them.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
@@ -120,8 +120,8 @@ export const CLAIMS: Claim[] = [
   // Synchronous replication prevents split brain: an isolated primary acknowledges no writes and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
-  // In a planned switchover, the slowest payment takes 40 to 200 ms: 40 ms when it is forwarded, plus up to 28 ms if it
-  // is sent back, plus up to 132 ms while the voting members change.
+  // The slowest payment in a planned switchover: 40 ms if forwarded, up to 28 ms more if sent back, and up to 132 ms
+  // more while the voters change.
   ...about('drill', 'async', 22, ['slowest', [40, 200]]),
   // The slow standby handles only 20 of the 50 payments per second, which caps availability at about 40%.
   ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),

@@ -57,8 +57,8 @@ export const CLAIMS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // Counts customers who were charged but never told, because the payment committed after their client timed out.
-  // Expect at most 200: up to 40 a second for the 5 s before admission control starts.
+  // Customers who were charged after their client timed out, and so never learned of it. At most 200: up to 40 a second
+  // for the 5 s before admission control starts.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),

@@ -47,7 +47,7 @@ export const READINGS = {
 
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/** Sets of cities that stay available. Each row of `ANSWERED` has one set for each of `PARTITIONS`. */
+/** The cities that stay available. `ANSWERED` lists them per consistency level, for each of `PARTITIONS`. */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];

@@ -39,7 +39,7 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // How far the delivery riders in the cut-off district (Andheri) appear to move, as seen by clients at Vashi.
+  // How far the riders in cut-off Andheri appear to move, as seen from the Vashi site.
   'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
   'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),
@@ -63,8 +63,8 @@ const atHeal = { at: HEAL.at };
 const soonAfter = { at: ms(80_000) };
 
 export const CLAIMS = [
-  // The expected error of a rider's displayed position, in metres. The position is 0 to 5 s old, plus 0.1 s in transit,
-  // and the rider moves at 6.94 m/s, so the median error is about 18 m.
+  // Error in a delivery rider's displayed position, in metres. The position is 0 to 5 s old, plus 0.1 s in transit; at
+  // 6.94 m/s that gives a median of about 18 m.
   clock('calm-median', 'calm-median', [14, 21]),
   clock('calm-worst', 'calm-worst', [0, 40]),
   clock('available', 'availability', 1),
@@ -87,8 +87,7 @@ export const CLAIMS = [
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // A 60 s clock skew freezes the rider's displayed position for 60 or 65 s. The expected range is wider because reads
-  // are 3 s apart.
+  // A 60 s clock skew freezes the rider's shown position for 60 to 65 s. The margin allows for reads being 3 s apart.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),

@@ -44,7 +44,7 @@ const client = (
   },
 });
 
-/** Builds a rider who writes a position every 5 s, and a customer at the next site who reads it every 3 s. */
+/** Two clients: a delivery rider who writes a position every 5 s, and a customer who reads it every 3 s. */
 function ride(n: number, place: number, rider = `rider-${n}`, customer = `customer-${n}`) {
   const key = `ride-${n}`;
   return {

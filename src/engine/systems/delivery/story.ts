@@ -5,7 +5,7 @@ import { CUT, HANDOVER, HEAL, SKEW, STORM, TRACK, sendsEvery } from './scenario.
 
 const strategy = (name: string): Action => ({ kind: 'strategy', name });
 const FAST: Action = { kind: 'speed', factor: 3 };
-// Draw the cut off-centre: a cut or storm label in the middle of the link would cover the rider's marker.
+// Cut the links off-centre, or the cut's label on the map would cover the delivery rider's marker.
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
 const stormy = STORM.fibres.filter((id) => id !== 'western-line');
 
@@ -21,7 +21,7 @@ const partition = (id: string, first: Action[]): Try => ({
   ],
 });
 
-/** Builds a demo of clock skew during a partition. It replays the faults of the scenario variant `partition`. */
+/** Builds a demo of clock skew during a partition, with the same faults as the `partition` variant. */
 function skewedClock(id: string, first: Action[]): Try {
   const from = CUT.at - ms(4000);
   const after = ({ at }: { readonly at: number }): number => (at - from) / 1000;

@@ -120,8 +120,8 @@ const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
 /**
- * The expected share of reads that a cut-off replica answers: a range for one run, and one for the mean. With a 5 s
- * staleness limit, the replica answers for about 4 s of the 38.7 s measured.
+ * Expected share of reads that a cut-off replica answers, per run and on average. Its 5 s staleness limit lets it
+ * answer for about 4 s of the 38.7 s measured.
  */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
@@ -150,7 +150,7 @@ export const CLAIMS = [
   // A half-speed clock stretches the 5 s staleness bound to 10 s, so the replica serves reads that violate the bound.
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
-  // In `race`, both payments succeed (Rs 700 in all), since they are 20 ms apart and replication takes 41 ms.
+  // In the `race` variant, two payments 20 ms apart both succeed (Rs 700), as replication takes 41 ms.
   on('race', 'everywhere', ms(4000))('paid', 700),
   on('no-race', 'everywhere', ms(4000))('paid', 400),
   on('race', 'home', ms(4000))('paid', 400),

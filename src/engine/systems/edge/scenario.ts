@@ -37,7 +37,7 @@ const link = (a: string, b: string, millis: number) =>
 
 const dynamo = { heartbeat: ms(500), suspectAfter: ms(1500) };
 
-/** A Raft service whose voters are the three hosts of `centre`. All other hosts are learners, updated once a second. */
+/** A Raft service with three voters in data centre `centre`. Other hosts are learners, updated every second. */
 const logIn = (centre: string, initial: ServiceSettings['initial'], reads: object) =>
   ({
     mode: 'cp',
@@ -126,8 +126,8 @@ const CLOUD_OFF = {
 };
 
 /**
- * Runs the Ahmedabad host's clock at half speed. The host then underestimates the age of its data and can exceed a
- * staleness bound, which a constant clock offset would not cause.
+ * Runs the Ahmedabad clock at half speed, so that host underestimates its data's age and can exceed a staleness bound.
+ * A constant clock offset could not cause that.
  */
 export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
 

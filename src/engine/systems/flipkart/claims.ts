@@ -114,8 +114,8 @@ export const CLAIMS: Claim[] = [
     ['paid-without-order', 0],
     ['unfinished', 0],
   ),
-  // About 25 items are oversold: one for each cash-on-delivery buyer in the city that the partition cuts off. That
-  // city's other buyers cannot pay during the partition, so they buy nothing.
+  // About 25 items are oversold: one per cash-on-delivery buyer in the cut-off city. Other buyers there cannot pay
+  // during the partition.
   ...about('sale', 'stock-ap', ['sold', [79, 86]], ['oversold', [19, 26]], ['held', 0]),
   ...about('calm', 'stock-ap', ['oversold', [0, 1], { at: 45 * SECOND }]),
   ...about('plenty', null, ['oversold', 0], ['sales-missed', [40, 50]]),

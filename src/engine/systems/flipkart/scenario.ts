@@ -15,8 +15,8 @@ export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
 /**
- * The service and key that hold the stock of phones. The keys that buyers use at checkout share the prefix `stock:`, so
- * that the UI shows the buyers next to the stock.
+ * The service and key that count the phones on sale. The buyers' checkout keys also start with `stock:`, so that the UI
+ * shows them with the stock.
  */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };

@@ -46,7 +46,7 @@ export const READINGS = {
   'last-berth': { measure: 'completionTime', since: TEN_O_CLOCK, outcome: 'ok', unit: 'ms' },
 } as const satisfies Readings;
 
-/** When results are measured: just before the partition heals. By then, all connected clients have finished retrying. */
+/** Results are measured just before the partition heals, when all connected clients have stopped retrying. */
 export const SETTLED = REPAIR - 1;
 
 type Expected = Range | number;
@@ -63,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // Without a partition, all 240 clients get a reply, so nobody books a berth without being told.
+    // Without a partition, all 240 clients get a reply, so no client is left unaware of its booking.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];
@@ -92,7 +92,7 @@ export const CLAIMS = [
     [2400, 3500],
     { at: SETTLED },
   ),
-  // With a quota of berths per city, three stay unsold: Chennai has a quota of 15 but only 12 clients.
+  // With a fixed quota of train berths per city, three stay unsold: Chennai has 15 berths but only 12 buyers.
   ...outcome(
     'split',
     { confirmed: 57, 'sold-twice': 0, 'retried-share': [0.08, 0.25], 'last-answer': [2500, 9000] },

@@ -111,8 +111,8 @@ export const CLAIMS = [
   votes('votes-no-fork', 'forked-blocks', 0),
   on('votes', 'one-rack')('votes-one-rack', 'others-answered', 1, AFTER_PAYMENTS),
 
-  // In 96% of runs, the cut-off side (Delhi) mines the 6 blocks needed to confirm its own payments. The other side
-  // confirms its payments too, so every wallet is spent twice.
+  // In 96% of runs, the cut-off side (Delhi) mines the 6 blocks needed to confirm its payments. The majority side
+  // confirms its own too, so every wallet is spent twice.
   chain('chain-twice', 'all-paid-twice', [0, 1], { mean: [0.85, 1] }),
   chain('chain-undone', 'undone-less-twice', 0),
   chain('chain-converges', 'diverged', 0),
@@ -125,6 +125,6 @@ export const CLAIMS = [
   on('chain', 'longer-partition')('chain-deeper', 'phones-undone', [0, 1], { mean: [0.97, 1] }),
 
   on('votes', 'byzantine')('byzantine-stops', 'answered', 0, AFTER_PAYMENTS),
-  // A double spend needs a wallet used from both Delhi and Bengaluru. There are 37 of those, hence the upper bound.
+  // At most 37 double spends: only 37 wallets are used from both Delhi and Bengaluru.
   on('votes', 'byzantine-majority')('byzantine-wins', 'double-spends', [1, 37], AFTER_PAYMENTS),
 ];

@@ -25,7 +25,7 @@ const client = (id: string, host: string) => ({
   access: CITY_ACCESS,
 });
 
-/** Builds a client that pays once, between 11 and 20 s, more than half the balance of the shared `wallet`. */
+/** A client that makes one payment, between 11 and 20 s, of over half the shared `wallet`'s balance. */
 const member = (id: string, host: string, wallet: string): ClientSettings => ({
   ...client(id, host),
   deadline: ms(55_000),

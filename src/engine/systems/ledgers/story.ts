@@ -26,8 +26,8 @@ const speed = (factor: number): Action => ({ kind: 'speed', factor });
 const set = (...settings: Setting[]): Action => ({ kind: 'settings', settings });
 
 /**
- * Builds a demo in which clients Kabir and Divya pay ₹700 in total from a shared balance of ₹500, 2 s after the demo
- * starts. The scenario's own timeline cuts Delhi off 1 s before they pay.
+ * Builds a demo in which two clients pay ₹700 in total from a shared balance of ₹500. The scenario cuts Delhi off 1 s
+ * before they pay.
  */
 const bothPay = (id: string, strategy: string, steps: TryStep[], ...first: TryStep[]): Try => ({
   id,

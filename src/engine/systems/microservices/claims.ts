@@ -90,15 +90,14 @@ export const CLAIMS: Claim[] = [
   ...about(null, 'charge-first', ...NO_VICTIM),
   // With `dual-write`, about 50 paid orders are never cooked: 10 orders/s for the 5 s the kitchen is cut off.
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
-  // The kitchen gets the queued orders within 1.3 s of the heal: rerouting takes 0.2 s, and the outbox retries after 1
-  // s.
+  // The kitchen gets the queued orders within 1.3 s of the heal (0.2 s to reroute, 1 s for the outbox to retry).
   ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
   // About 50 orders get no reply. Four in five of them are cooked but never recorded (`no-order`); the rest are
   // refunded because the dish is sold out.
   ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
   ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
   // About 10 customers pay but get neither lunch nor a refund. Of the 50 orders charged in the 5 s before the
-  // partition, 1 in 5 is for a sold-out dish, and its refund is lost.
+  // partition, 1 in 5 is for a sold-out dish and loses its refund.
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),

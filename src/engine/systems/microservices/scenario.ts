@@ -9,7 +9,7 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/** The prefix of all services' keys. It names the `pay` service, so the UI treats each key as an account there. */
+/** Every service's keys have this prefix, so that the UI treats them as accounts of the `pay` service. */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 

@@ -73,8 +73,8 @@ const TO_NEW = { host: 'hyderabad', hosts: NEW };
 /** The timeline for each way to migrate: first the migration, then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // The old host (Mumbai) refuses all requests while the data is copied, then sends a snapshot to the new hosts. This
-    // downtime is modelled as a takeover with a delay of `COPY`.
+    // The old host (Mumbai) is unavailable while the data is copied. This downtime is modelled as a forced failover
+    // that takes `COPY` to complete.
     { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
     { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },

@@ -17,8 +17,7 @@ export const READINGS = {
   'unanswered-on-detour': {
     measure: 'unanswered',
     from: hour(2.5) + ms(1000),
-    // Stop counting 600 ms before the second link is cut, because the cut could fail requests that are still in
-    // progress.
+    // Stop 600 ms before the second cut, so that it cannot fail any request counted here.
     to: hour(4) - ms(600),
     unit: 'count',
   },
@@ -50,18 +49,18 @@ export const CLAIMS = [
   // In this interval only one link is cut and traffic detours through Vashi, so no request goes unanswered.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
-  // The cut-off site's requests are refused for 25 s of the 178 s run, so its availability is about 0.86. After the
-  // switch to AP mode it accepts about 100 writes, which are later lost.
+  // The cut-off site refuses requests for 25 s of 178 s: about 86% availability. After the switch to AP it accepts
+  // about 100 writes, which are later lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
   under('story')('story-violations', 'violations', [150, 250]),
   // Without a mode switch, clients at the cut-off Andheri site are refused for 75 s of 178 s: about 58% availability.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // The `stay` preset remains in AP mode longer, so the cut-off site is refused for only 10 s of the 178 s run.
+  // The `stay` preset stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // Violations are not counted for the `forward` strategy. It resolves conflicts by keeping the greatest value, and
-  // such keys are not checked for linearizability.
+  // The `forward` preset has no violation count: it resolves conflicts by keeping the greatest value, and such keys are
+  // not checked for linearizability.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

@@ -97,8 +97,8 @@ const decisions = (off: boolean): Setting[] => [
 ];
 
 /**
- * Makes each client write the current time as its order status. With only the four fixed statuses, the clients would
- * soon have nothing new to write.
+ * Makes clients write the current time instead of one of the four order statuses, so that they never run out of new
+ * values.
  */
 const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
   { path: `clients.${id}.workload.blind`, value: true },

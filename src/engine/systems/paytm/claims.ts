@@ -58,7 +58,7 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // Acknowledged rupees that were neither debited (`covered`) nor reported as a discrepancy by reconciliation.
+  // Rupees acknowledged as paid, minus those debited (`covered`) and those reported as discrepancies.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -73,8 +73,7 @@ const escrow = on({ variant: 'wallet', strategy: 'shared-out' });
 const majority = on({ variant: 'wallet', strategy: 'majority' });
 
 export const CLAIMS = [
-  // At least 98% of payments succeed. One fails only if it exceeds its city's limit during the partition (Rs 300 per
-  // wallet).
+  // Only a payment over the partition limit (Rs 300 per wallet per city) fails, so at least 98% succeed.
   merged('merge-answered', 'wallet-availability', [0.98, 1]),
   merged('merge-failed', 'failed-below-limit', 0),
   // A payment is answered by the replica in the client's own city, 1 to 2 ms away, so nearly all finish within 5 ms.
@@ -93,30 +92,28 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Overdrafts are rare. Only 20 wallets are used on both sides of the partition, and on average each spends Rs 360 of
-  // its Rs 380.
+  // Overdrafts are rare: only 20 wallets are used on both sides of the partition, and each spends Rs 360 of its Rs 380
+  // on average.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // No overdraft exceeds Rs 300. A wallet is used in only two cities, neither can overdraw it alone, and each may spend
-  // at most Rs 300 during the partition.
+  // No overdraft exceeds Rs 300. A wallet is used in only two cities, and during the partition each city may spend at
+  // most Rs 300 and at most the balance.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
-  // Last-write-wins discards the payments that one side made during the partition. That is about 20 shared wallets with
-  // 3 payments of Rs 60 each, or Rs 3,600.
+  // Last-write-wins discards one side's payments from the partition: about 20 wallets × 3 payments × Rs 60 = Rs 3,600.
   lastWriteWins('lww-rupees', 'crowd-lost-rupees', [2500, 4800]),
   lastWriteWins('lww-forgotten', 'crowd-lost-payments', [45, 75]),
   escrow('share-below-zero', 'overdrafts', 0),
-  // Escrow refuses many payments during the partition. Each city may spend only Rs 76, a fifth of a Rs 380 wallet,
-  // which usually covers just one payment of about Rs 60.
+  // Escrow refuses many payments during the partition: each city may spend only its fifth of a Rs 380 wallet (Rs 76),
+  // and a payment is about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // With escrow, most refusals happen because the city has spent its share of the wallet, not because the wallet lacks
-  // the money.
+  // With escrow, most payments that are refused exceed the city's share but not the wallet's balance.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
   // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half are small enough to approve offline.
   merged('cards-offline', 'offline-sales', [5, 25]),
   merged('cards-above-floor', 'offline-above-floor', 0),
   merged('cards-need-line', 'sales-refused-at-limit', 1),
-  // The Rs 300 sale is under the card terminal's offline limit, so it is approved although only Rs 100 is left.
+  // The terminal approves the Rs 300 sale offline (it is under the limit), although the balance is Rs 100.
   merged('cards-family-paid', 'family-card-paid', 2),
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),

@@ -7,7 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const PAYTM: SystemRecord = {
   scenario: paytm,
   teaches: 'conflicts',
-  // This variant runs only the wallet service, since its settings do not affect cards or bank transfers.
+  // Runs only the wallet service, since wallet settings do not affect cards or bank transfers.
   variants: { wallet: { only: { service: 'wallet' } } },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,

@@ -48,7 +48,7 @@ export const NORTH_OFF = [
 ];
 export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
-/** The most rupees that one city may pay from one wallet before all other cities have confirmed those payments. */
+/** Cap in rupees on a city's payments from one wallet that are not yet confirmed by every other city. */
 export const LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 export const BATCH = 10 * SECOND;

@@ -39,13 +39,13 @@ export const STORY_READINGS: Readings = {
 
 const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
-/** A demo step that fixes playback at real time. Otherwise playback would slow down for every retry. */
+/** A demo step that keeps playback at 1× speed, instead of slowing down for every retry. */
 const realTime = step(0, { kind: 'speed', factor: 1 });
 const repair = { kind: 'repair' } as const;
 
 /**
- * Shared settings of the wallet demos. They start at 2 s, when every service has a leader and no background client is
- * about to pay.
+ * Settings common to the wallet demos. At the start time, 2 s, every service has a leader and no background payment is
+ * imminent.
  */
 const WALLETS = { from: ms(2000), view: { service: 'wallet', key: WALLET }, host: 'delhi' };
 

@@ -1,6 +1,6 @@
 /**
- * Five railway display boards in Mumbai, each with one replica. They form a chain, so any cut is a partition. Links
- * take 8 ms each, to fit the 15 to 40 ms assumed for crossing Mumbai.
+ * Five railway display boards in Mumbai, each with one replica. They form a chain, so any cut is a partition. Each link
+ * takes 8 ms, in line with the assumed 15 to 40 ms across the city.
  */
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';

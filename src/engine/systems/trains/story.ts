@@ -27,7 +27,7 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/** Delay in ms after the cut, long enough for the other side to announce a train's new arrival time. */
+/** Delay in ms after the cut, long enough for the other side of the partition to update a train's arrival time. */
 const LATER = 7000;
 /** Delay in ms after the cut, long enough for the two northern replicas to have detected the partition. */
 const NOTICED = 300;

@@ -14,7 +14,7 @@ const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to:
 export const READINGS = {
   'payment-availability': { measure: 'availability', ...payments, unit: 'share' },
   'bystander-availability': { measure: 'availability', ...bystanders, unit: 'share' },
-  // Percentile 50.001 picks the upper of two middle values, as the median shown in the UI does.
+  // Percentile 50.001 matches the UI's median, which takes the higher of the two middle values.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'timed-out': { measure: 'requests', ...timedOut, unit: 'count' },
   'timed-out-since-cut': { measure: 'requests', ...timedOut, from: 'partition', unit: 'count' },
@@ -47,20 +47,19 @@ export const CLAIMS = [
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
   // The median payment should take three commits (24 to 28 ms each), two bank calls and nine messages (5 ms each).
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // Only payments from the first 19 s of the 30 s partition time out (8 per second, so about 152). Later ones succeed
-  // on a retry.
+  // About 152 payments time out: 8 per second in the first 19 s of the 30 s partition. Later payments succeed on a
+  // retry.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // A timed-out payment still completes later if the unreachable bank is the payee's, which is about half of the time.
+  // A timed-out payment still completes if the cut-off bank is the payee's, as in about half of the cases.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // The last payment resolves about 20 s after the heal, because a retry fails just before the heal and then backs off
-  // for 20 s.
+  // The last payment resolves about 20 s after the heal: its retry fails just before, then backs off 20 s.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
   // No money is created, even during the partition: an amount debited but not yet credited counts as in transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),
   cut('rule-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
-  // With growing pauses between polls, a client polls about four times per pending payment. That adds only an eighth to
-  // the load, so uninvolved clients keep at least 97% availability.
+  // Backoff cuts status polls to about four per pending payment. The polls add only an eighth to the load, so other
+  // clients keep at least 97% availability.
   cutUnder('growing')('growing-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
   // Over 100 clients with pending payments poll twice a second, which overloads the service that routes payments.
   cutUnder('storm')('storm-others', 'bystander-availability', [0, 0.7], BYSTANDERS_FINISHED),
@@ -74,11 +73,11 @@ export const CLAIMS = [
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
   // Under two-phase commit no client times out: the coordinator aborts if a bank has not voted yes within 6 s.
   cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
-  // The cut leaves about one payment in doubt: 8 start per second, and each waits 140 ms for the commit decision.
+  // About one payment is in doubt at the cut: 8 start per second, and each awaits its decision for 140 ms.
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // The `hasty` strategy creates money: when the reply to a credit is lost, it refunds the payer although the payee was
-  // paid. Expected amount: 4 payments/s x 30 s x Rs 255, or about Rs 30,000.
+  // With the `hasty` preset, a lost reply to a credit creates money: the payee is paid and the payer is refunded.
+  // Expected: 4 payments/s x 30 s x Rs 255, or about Rs 30,000.
   lostUnder('hasty')('hasty-money', 'money-created', [20_000, 42_000], ALL_FINISHED),
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),

@@ -82,7 +82,7 @@ export const STORY: SystemStory = {
         cut,
         step(TAP, pays('meera', 'divya'), 'try.pending.1'),
         PENDING,
-        // Repair the link just before the payment router retries at 21 s, and so before the client polls at 22 s.
+        // Repair the link before the payment router's retry (21 s) and the client's status poll (22 s).
         step(20_000, repair, 'try.pending.2'),
       ],
       endings: withBalances('end.pending'),

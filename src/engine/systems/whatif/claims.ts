@@ -65,13 +65,13 @@ export const CLAIMS = [
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A more distant leader lengthens both round trips of a write: by 5 ms each with fast mobile links (`radio`), and by
-  // 3 ms each with straight-line fibre (`straight`).
+  // A write takes two round trips, and a more distant leader lengthens each: by 5 ms in the fast-mobile variant
+  // (`radio`), and by 3 ms with straight-line fibre (`straight`).
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // A read is stale only if it arrives within the 26 ms that a write takes to replicate. That can happen with fast
-  // mobile links (`radio`), but not today, when the write's reply plus the read request take 36 ms.
+  // A read is stale only if it arrives within the 26 ms that replication takes. Fast mobile links (`radio`) allow that.
+  // On today's network, the write's reply and the next read take 36 ms to travel.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),
@@ -90,8 +90,8 @@ export const CLAIMS = [
   cutCp('low-satellites')('low-delhi', 'delhi-availability', [0.99, 1]),
   // Delhi gets no answers: one round trip over the satellite takes 480 ms, and the client deadline is 250 ms.
   cutCp('high-satellite')('high-delhi', 'delhi-in-partition', 0, BEFORE_HEAL),
-  // In any one run, the southern cities' availability is near 0 or near 1. It is 0 if the leader is in Delhi: commits
-  // over the satellite are too slow, yet heartbeats still arrive and prevent an election.
+  // If the leader is in Delhi, the southern cities' availability is near 0: commits over the satellite are too slow,
+  // yet heartbeats prevent an election. Otherwise it is near 1.
   cutCp('high-satellite')('high-south', 'south-in-partition', [0, 1], {
     ...BEFORE_HEAL,
     mean: [0.2, 0.8],

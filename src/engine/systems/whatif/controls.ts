@@ -27,8 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // A run can select only one preset of settings (`strategy`), and the `network` slider already does. So this
-      // slider copies its preset's settings instead.
+      // Copy the preset's settings instead of selecting the preset: a run can select only one, and the `network` slider
+      // already does.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

@@ -90,8 +90,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Quantum entanglement cannot carry messages, but could give the cities a shared coin toss. Here the toss decides
-    // which city has the only Raft voter.
+    // Quantum entanglement carries no messages, but could give the cities a shared coin toss to pick the sole Raft
+    // voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

@@ -20,7 +20,7 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /** Each post is read half a replication interval (plus network delay) after its write, so half the reads miss it. */
+  /** Posts are read after half a replication interval plus network delay, so half of the reads are stale. */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({
@@ -103,13 +103,13 @@ const half = on('half-batch', 'eventual');
 const mumbaiOff = on('mumbai-off', 'session', HEAL);
 const routesStay = on('routes-stay', 'session');
 
-// Each `half(…)` entry expects about half of the reads to miss a new post. Its first range applies to a single run, and
-// its second to the mean over all runs.
+// The `half(…)` entries expect about half of the reads to miss a new post. The two ranges are for a single run and for
+// the mean of all runs.
 export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
   half('far-missing', [0.1, 0.9], [0.42, 0.58]),
-  // The expected share of reads that miss a 1 s old post is 2/3 if replication runs every 3 s, and 19/20 if every 20 s.
+  // A read misses a 1 s old post with probability 2/3 if replication runs every 3 s, and 19/20 if it runs every 20 s.
   eventual('near-missing', 0),
   eventual('middle-missing', [0.48, 0.86], [0.58, 0.74]),
   eventual('far-missing', [0.84, 1], [0.9, 0.98]),
@@ -118,7 +118,7 @@ export const CLAIMS = [
   session('missing', 0),
   session('went-back', 0),
   session('unanswered', 0),
-  // With session guarantees, the slowest read needs a round trip to the home region. From Guwahati that is 2 x 33 ms to
+  // With session guarantees, the slowest read is a round trip from Guwahati to the data's home region: 2 x 33 ms to
   // Delhi (`middle-slowest`) or 2 x 45 ms to Mumbai (`far-slowest`).
   session('middle-slowest', [66, 74]),
   session('far-slowest', [90, 98]),
@@ -132,7 +132,7 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  // Converging takes just over 10 s: the heal is at 90 s, and the next replication batch for distant regions is at 100
+  // Replicas converge just over 10 s after the heal at 90 s, because the next batch for distant regions is sent at 100
   // s.
   routesStay('agreed', [10_000, 10_200]),
 ];

@@ -104,7 +104,7 @@ const peopleOf = (home: string, index: number): ClientSettings[] => {
     ...othersOf(home).flatMap((other, i): ClientSettings[] => {
       const n = index * (REGIONS.length - 1) + i + 1;
       return [
-        // One client models all users in region `other` reading their friends' posts from region `home`.
+        // One client stands for all users in the region `other` who read posts written in the region `home`.
         { ...client(`friends-${n}`, other, home), workload: every(1050, 1600, keysOf(home), 1) },
         // This client models an author who has travelled to another region and reads their own posts there.
         {

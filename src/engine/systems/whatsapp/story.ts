@@ -4,8 +4,8 @@ import type { Action, SystemStory, Try, TryStep } from '../story.ts';
 import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
 
 /**
- * The demos' start time. It is just after a replication batch to distant regions, so that each demo ends before the
- * next batch, 20 s later.
+ * The demos start just after a batch is replicated to distant regions, so that they end before the next batch, 20 s
+ * later.
  */
 const from = ms(21_000);
 const { key } = ASHA;

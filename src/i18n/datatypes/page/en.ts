@@ -10,7 +10,7 @@ import type { Terms } from './terms.ts';
 
 interface Brief {
   readonly sign: (n: number) => string;
-  /** `button` is the label of the button that writes the amount `n`. `which` is the label of the amount selector. */
+  /** The label of the button that writes the amount `n`. */
   readonly button: (n: number) => string;
   readonly which: string;
   /** The verb phrase that completes the hint "Cut a cable, or let someone …". */
@@ -68,7 +68,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const { sum, one, many } = it;
   const adds = name === 'likes' || name === 'count';
   const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
-  // Accessible names must contain the visible text, which for these kinds is the abbreviated amount (`sign`).
+  // A button's accessible name must contain its visible text, which abbreviates minutes and platforms.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

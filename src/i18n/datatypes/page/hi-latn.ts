@@ -11,7 +11,7 @@ interface Brief {
   readonly sign: (n: number) => string;
   readonly button: (n: number) => string;
   readonly which: string;
-  /** The end of a Hinglish hint that begins "Ek cable kaatiye, ya" ("Cut a cable, or"). It must be a complete clause. */
+  /** A complete clause that finishes the hint "Ek cable kaatiye, ya" ("Cut a cable, or"). */
   readonly let: string;
 }
 
@@ -71,7 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
   const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
-  // Abbreviate minutes and platform numbers as on screen, so that a button's accessible name contains its visible text.
+  // A button's accessible name must contain its visible text, which abbreviates minutes and platforms.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -71,7 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one } = it;
   const { sign, button, which, let: lets, read = 'देखिए' } = { ...BRIEF[name], ...terms };
-  // Minutes and platform numbers are abbreviated on buttons, so accessible names must use the same abbreviation.
+  // Buttons abbreviate minutes and platform numbers, so their accessible names must do the same.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {
@@ -143,7 +143,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/** Texts for AP mode with bounded staleness. A stale replica may refuse, so the name "Always answer" would be false. */
+/** Texts for AP with bounded staleness, where replicas may refuse, so its name "Always answer" would be false. */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

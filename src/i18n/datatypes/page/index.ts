@@ -6,8 +6,8 @@ import { termsOf } from './terms.ts';
 import type { TermTemplates } from './terms.ts';
 
 /**
- * Adapts the UI messages (`words`) to the kind of value that is stored, such as seats instead of rupees. `darkens` is
- * true if replicas refuse reads when their data is too stale.
+ * Rewords the UI messages for the kind of value stored, such as seats instead of rupees. Set `darkens` if replicas
+ * refuse to serve overly stale reads.
  */
 export async function wordsAbout(
   words: Messages,

@@ -13,7 +13,7 @@ export const asShipped = {
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
-  /** Marks a column heading ("Ours" or "As shipped") to show that the run uses that column's defaults. */
+  /** The heading of the table column whose defaults the run is currently using. */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** Marks a behaviour of the real system that no setting can reproduce. */

@@ -28,8 +28,8 @@ export function Panel(props: {
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // Panels normally emulate a modal by making `.stage` inert. The panel of a side-by-side run is inside `.stage` and
-  // would become inert too, so it uses a native modal dialog instead.
+  // Panels normally act as modals by making `.stage` inert. A side-by-side run's panel is itself inside `.stage`, so it
+  // uses a native modal dialog instead.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelStackContext);

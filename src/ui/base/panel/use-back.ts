@@ -11,7 +11,7 @@ function stepsTo(
   embedded: boolean,
 ): readonly PanelId[] {
   if (panel === 'system') return [panel];
-  // Full-page panels need no extra Back step: unless the app is embedded, each has its own history entry.
+  // Skip full-page panels, which already have their own browser history entry unless the app is embedded.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }
 

@@ -142,7 +142,7 @@ function OpeningBar() {
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
             // Ignore repeated clicks, except on Next. Otherwise a double click on Next could also trigger the button
-            // that replaces it, such as a payment or a link cut.
+            // that replaces it.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

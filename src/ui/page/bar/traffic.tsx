@@ -18,7 +18,7 @@ export function TrafficChoice() {
   const room = useScreen((state) => state.room);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Read the number of background clients from `run` first, because `scenario` is updated only after a replay.
+      // Prefer the background client count in `run`, because `scenario` is updated only after a replay.
       scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),

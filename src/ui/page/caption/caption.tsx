@@ -1,4 +1,4 @@
-/** The main caption in large type: a live region of fixed height, so that nothing below it moves. */
+/** The large main caption, an ARIA live region. Its height is fixed so that nothing below it moves. */
 import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';

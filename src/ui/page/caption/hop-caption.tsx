@@ -48,8 +48,8 @@ function Hop({ inside }: { readonly inside: InsideMessages }) {
 }
 
 /**
- * Used when the guided intro moves one network hop at a time. Shows `sentence` as the caption for the current hop. If
- * the hop adds no new text, moves on to the next one automatically.
+ * When the guided intro is stepped hop by hop, shows `sentence` as the current hop's caption. Skips ahead if the hop
+ * adds no new text.
  */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
@@ -73,7 +73,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record new text without waiting for the simulation to reach the playhead: the user may press Next before then.
+    // Record new text even if the simulation still lags the playhead, since the user may press Next first.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

@@ -46,13 +46,13 @@ export interface Winners {
   /** The number of sides of the latest partition. 0 if there was none, or if a side has had no request yet. */
   readonly sides: number;
   readonly available: readonly number[];
-  /** The lowest availability among the runs listed in `available` (those at about 95% or more). */
+  /** The lowest availability among the runs that count as `available` (about 95% or more). */
   readonly worstAvailable: Availability | null;
   /** Each run's availability. If there was a partition, this is the figure for the least available side. */
   readonly lowest: readonly Availability[];
   /**
-   * Indices of the register runs that are linearizable; null if no run uses registers. `converged` is the equivalent
-   * for CRDT runs.
+   * Indices of the register runs that are linearizable, or null if no run uses registers. `converged` is the same for
+   * CRDT runs.
    */
   readonly linearizable: readonly number[] | null;
   readonly converged: readonly number[] | null;

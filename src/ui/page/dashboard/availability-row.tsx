@@ -39,8 +39,8 @@ const NAMES_THAT_FIT = 12;
 const ALL_COLOUR = 'var(--led-side-2)';
 
 /**
- * The partition side that an operation counts towards, normally the side of the replica that was asked. If the client
- * is cut off from all hosts, the operation counts towards the client's own side.
+ * The partition side that an operation counts towards: that of the replica asked or, if the client is cut off from all
+ * hosts, the client's own.
  */
 function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
   const place = scenario.sites[operation.place]?.id ?? '';
@@ -51,7 +51,7 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-/** Labels the clients on one side of a partition with the side’s name, or "All clients" if no other side has clients. */
+/** The label for the clients on one side of a partition: the side’s name, or "All clients" if all are there. */
 function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
   const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
   return asked.length === 1 && asked[0]!.name === side.name
@@ -138,11 +138,11 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // Any link cut restarts the availability count, even one that causes no partition. Say "since the cut".
+  // The availability count restarts at any link cut, even without a partition, so label it "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
-/** Chooses the status word under an availability percentage. It uses recent requests, to reflect a crash quickly. */
+/** The status word under an availability percentage. It is based on recent requests, to show a crash fast. */
 function statusOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
   const { recent } = share;
   const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);
@@ -153,7 +153,7 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
     };
   const word = messages.grades[grade];
   if (grade !== availabilityGrade(share)) return { grade, word: messages.now({ grade: word }) };
-  // The figure is the share answered, so "24 % unavailable" would mislead. Say "24 % answered, so unavailable".
+  // The figure is the share answered: write "24 % answered, so unavailable", not "24 % unavailable".
   const isSomePercent = share.closed >= COUNTS_BELOW && 100 * share.answered >= share.closed;
   return grade === 'bad' && isSomePercent ? { grade, ...messages.fewAnswered } : { grade, word };
 }

@@ -14,7 +14,7 @@ export interface DashboardCurve {
   readonly colour: string;
   /** `other`: dashed, for the run in another mode. `wide`: thicker, to stay visible under another line. */
   readonly style?: 'other' | 'wide';
-  /** If true, the curve is drawn as a step function. The area under it is filled too, except with `style: 'other'`. */
+  /** Draws the curve as a step function, filled underneath unless `style` is 'other'. */
   readonly steps?: boolean;
   readonly label?: string;
 }
@@ -92,7 +92,7 @@ function Path(props: {
   );
 }
 
-/** Renders each line's name near its last point, stacking names that fall in the same half of the chart. */
+/** Renders the lines' names at the current time, stacked in the half of the chart where each line ends. */
 function endLabels(
   curves: readonly DashboardCurve[],
   y: (value: number) => number,

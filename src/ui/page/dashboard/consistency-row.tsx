@@ -11,7 +11,7 @@ import { GradeMark } from './grade-mark.tsx';
 import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
 import type { DashboardView } from './view.ts';
 
-/** The y axis always reaches at least this value, so that a single violation does not fill the chart. */
+/** Lowest allowed maximum for the y axis, so that a single violation does not fill the chart. */
 const LEAST_MAX = 4;
 
 const COLOURS = {
@@ -40,7 +40,7 @@ export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
   const { merges, isRegister, service, settings } = focusOf(scenario);
   const { grade, text } = consistencyOf(view.says, scenario, metrics);
   const stepsOf = (of: Metrics) => (merges ? divergenceSteps(of, service) : violationSteps(of));
-  // Draw no line for unchecked data: a line at zero would suggest that no violation was found.
+  // If the checker does not cover this data type, draw no line: zero would suggest that it passed.
   const isChecked = merges || isRegister;
   const curves: DashboardCurve[] = isChecked
     ? [{ points: stepsOf(metrics), colour: COLOURS[merges ? 'partial' : grade], steps: true }]

@@ -21,10 +21,7 @@ import './dashboard.css';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
-/**
- * The dashboard also shows figures for the same run in another mode. It hides them if that simulation is more than this
- * much playback time away from the displayed one.
- */
+/** How far, in playback time, the other mode's comparison run may be from the displayed run and count as in sync. */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */
 const LABEL_WIDTH = { tick: 12, partition: 30 };
@@ -42,8 +39,7 @@ function useView(messages: DashboardMessages): DashboardView {
   );
   const name = useModeName(other?.mode) ?? '';
   return useMemo(() => {
-    // `other` is the same run simulated in another mode. `lead` is how far it is ahead of the displayed run, in
-    // playback time (negative if behind).
+    // How far the same run in another mode (`other`) is ahead of the displayed run, in playback time.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

@@ -60,8 +60,8 @@ export function DashboardFigure(props: {
 }
 
 /**
- * Shows a metric's value under the other consistency mode, or `note` if no other mode is being compared. Renders even
- * when empty, to avoid a layout shift.
+ * Shows the metric's value under the other consistency mode, or `note` if no mode is being compared. Renders even when
+ * empty, to avoid a layout shift.
  */
 export function OtherFigure(props: {
   readonly view: DashboardView;

@@ -10,7 +10,7 @@ export function useSeeWhy(metrics: Metrics): () => void {
   const { rows } = useScoreboard(undefined);
   return () => {
     if (!isOverdrawn(scenario, metrics) || rows.length === 0) return app.actions.openPanel('why');
-    // Clear the metric selected in the `cases` panel, so that it opens on its default view, the list of overdrafts.
+    // Reset the `cases` panel's selection, so that it opens on the list of overdrafts.
     screen.setState({ cases: null });
     app.actions.openPanel('cases');
   };

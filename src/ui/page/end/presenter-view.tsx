@@ -34,7 +34,7 @@ export function PresenterView() {
       {text && <Price says={text} />}
       {text && (
         <>
-          {/* A phone has no remote, so it gets a Back button. */}
+          {/* Phones have no keyboard or presentation remote, so show a Back button. */}
           <button type="button" className="tool room-tool only-phone" onClick={() => goBack(shell)}>
             <ToolIcon kind="undo" />
             <span>{words.buttons.back}</span>

@@ -61,7 +61,7 @@ export function LessonBar() {
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
-  // A guided talk draws its steps from several lessons, so count progress over the talk's own steps (`stops`).
+  // A classroom presentation mixes steps from several lessons, so count progress over its own steps.
   const stops = stopsOf(progress.talk);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   // Split the title at the colon; narrow screens show only the first part.
@@ -96,7 +96,7 @@ export function LessonBar() {
         ref={button}
         type="button"
         className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
-        // The first click of a double click may turn this button into Skip. If it says Skip, ignore the second click.
+        // The first click of a double click may turn this button into Skip; the second must not trigger that.
         onClick={({ detail }) => (detail < 2 || !skips) && player.on()}
       >
         {label}

@@ -13,7 +13,7 @@ import { Tick } from '../../panels/learn/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-/** Says which CAP properties (consistency, availability) one execution in the CAP proof exercise violates. */
+/** In the CAP proof exercise, says whether an execution violates consistency, availability or both. */
 function lostIn({ oneStory, refused }: ProofWorld, { words, says }: StepProps['tongue']): string {
   const messages = says.desk;
   const names = refused.map((id) => personName(words, id));
@@ -30,7 +30,7 @@ export function ReplyExercise({ tongue, progress }: StepProps) {
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
-  // Holds the learner's choice until both replies are picked. The pair is then stored in the lesson's progress.
+  // The learner's picks so far. Once both replies are picked, they are stored in the lesson's progress.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
   const exercise = progress.marks[progress.step]?.desk;
   const judged = exercise?.judged ?? [];

@@ -11,8 +11,8 @@ export interface StepProps extends LessonTextProps {
 }
 
 /**
- * Returns a ref for a container that takes focus when it mounts. Tab then moves to the controls inside it, while Enter
- * still triggers the lesson's main button because no control has focus.
+ * Returns a ref that focuses a container on mount. Tab then reaches its controls, while Enter still triggers the
+ * lesson's main button.
  */
 export function useEntry<Part extends HTMLElement>(): RefObject<Part | null> {
   const entry = useRef<Part>(null);

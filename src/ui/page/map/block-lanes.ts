@@ -29,8 +29,8 @@ function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
 }
 
 /**
- * Groups replicas into the rows of the block diagram. Replicas share a row if they hear from the same hosts and follow
- * the same fork.
+ * Groups replicas into the block diagram's rows. Replicas share a row if they can receive from the same hosts and are
+ * on the same fork.
  */
 function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
   const sideOf = (host: string): string =>

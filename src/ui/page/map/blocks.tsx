@@ -41,16 +41,16 @@ export function blockTags(
 
 /** Minimum number of columns, so that a short chain's blocks are not stretched. */
 const COLUMNS = { wide: 14, short: 8 };
-/** Blocks show their height only while the blockchain diagram has at most this many columns. */
+/** Blocks are numbered only while the blockchain diagram has at most this many columns. */
 const NUMBERED = { wide: 22, short: 10 };
-/** The width, in columns of the blockchain strip, of the vote count shown beside a block that is being voted on. */
+/** Width of the vote count beside an undecided block, in columns of the blockchain diagram. */
 const TALLY_COLUMNS = 4;
 
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
 /**
- * Names a blockchain fork after its hosts' cities. A live fork with one host takes that host's name if the city has
- * other hosts.
+ * Names a blockchain fork after its hosts' cities. A live fork held by just one of a city's several hosts is named
+ * after that host.
  */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
@@ -70,7 +70,7 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // This fork's lost writes can only be estimated, because `lostWrites` combines all discarded forks.
+  // Estimate this fork's lost writes, since `lostWrites` does not say which fork each came from.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),
@@ -212,7 +212,7 @@ function Blocks(
         data-writes={writes > 0 || undefined}
         style={{ gridRow: props.gridRow, gridColumn: height - first + 1 }}
       >
-        {/* A block has room for one label, so show the initials of the clients that paid in it instead of the block height. */}
+        {/* A block fits only one label, so the initials of its paying clients replace its height. */}
         {phones.length > 0 ? (
           <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join('')}</b>
         ) : (

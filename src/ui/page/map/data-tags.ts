@@ -58,8 +58,7 @@ function linkTags(
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
-    // Put the circuit-breaker and overdue-call badges on the callee, or on the caller if the callee spans several
-    // sites.
+    // Show the badges on the callee's host. If the callee spans several sites, use the caller's host.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
     const isTripped = breaker === 'open' || breaker === 'half-open';
@@ -74,10 +73,7 @@ function linkTags(
   });
 }
 
-/**
- * True if a small map would have no room to draw request queues: the run has multi-step payments, or several replicas
- * share a label.
- */
+/** True if multi-step payments or shared replica labels leave a small map no room to draw request queues. */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -99,7 +95,7 @@ export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly n
     ...hostsBehind(sign).map(({ host }) => queues[hosts.findIndex(({ id }) => id === host)] ?? 0),
   );
 
-/** Of the hosts that share this map label, returns those running the displayed service, or all if none does. */
+/** The hosts sharing this map label that run the displayed service. If none does, all that share it. */
 function hostsBehind(sign: SignModel): readonly SignModel[] {
   const all = sign.copies ?? [sign];
   const own = all.filter(({ isOtherService }) => !isOtherService);
@@ -122,8 +118,8 @@ function refusalTags(
 }
 
 /**
- * Builds the map labels about money in multi-step payments: the change in balance at each bank that was called, and any
- * total that is in transit, missing or in surplus.
+ * Builds the map labels that track money during multi-step payments: each bank's change in balance, and any amount that
+ * is in transit, missing or surplus.
  */
 function moneyTags(
   { says, scenario }: FlowWords,
@@ -141,8 +137,8 @@ function moneyTags(
   }
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
     if (kept === 'unfinished' || value === null || tags.has(service)) continue;
-    // A badge shows how much a service's value has changed since the start. To save space, a small map shows these
-    // badges only for money, and hides them all while any link has a fault.
+    // Each badge shows a service's change in value since the start. A small map shows only changes in money, and none
+    // while a link has a fault.
     if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
@@ -160,7 +156,7 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // Badge each host with the sum of the writes it accepted, unless the map is small and shows request queues.
+    // Show each host's sum of accepted writes. Omit it on a small map that also shows request queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -181,8 +177,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Add a badge to each replica that is missing some writes. Skip this if clients reach the service only through
-    // other services (`isBehindFlows`), since all replicas would get the same badge.
+    // Badge each replica that is missing writes, unless the service is called only by other services (`isBehindFlows`):
+    // then every replica would get the same badge.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

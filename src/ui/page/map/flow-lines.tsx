@@ -1,6 +1,4 @@
-/**
- * Draws two kinds of line on the map: recent client requests (the last second), and unanswered calls between services.
- */
+/** Draws map lines for the last second's client requests and for unanswered calls between services. */
 import type { Point } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';

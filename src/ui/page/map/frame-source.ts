@@ -29,7 +29,7 @@ export function createFrameSource(
     if (!frame) return null;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
     const cutNow = Object.keys(slice.cuts).length;
-    // After a rewind or a repair, clear the crosses that mark lost messages, so they are not mistaken for cuts.
+    // After a rewind or a heal, clear the crosses that mark lost messages, or they would look like cut links.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;
       repairedAt = frame.time < last ? -1 : frame.time;
@@ -42,8 +42,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Label messages with their type when paused or in slow motion, but never in the guided intro. In slow motion, omit
-    // the labels if the map also shows multi-step transactions or per-host totals.
+    // Show message types when paused, or in slow motion if the map shows no transactions or per-host totals. Never show
+    // them in the guided intro.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

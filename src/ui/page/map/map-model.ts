@@ -100,7 +100,7 @@ function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): re
 /** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
 const SIGN_ROOM = '0'.repeat(6);
 
-/** The intro steps that hide which replicas refuse requests, so as not to give away the upcoming quiz answer. */
+/** Intro steps in which the map hides which replicas refuse requests, as that would spoil the quiz. */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
 function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
@@ -213,8 +213,7 @@ function signContentOf(
   const isDark = look === null && !isDown;
   const isAged = looks.some((each) => each?.age !== undefined);
   const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
-  // The text for a host without a value: "no replica" if the host never stores the key, otherwise a dash (the host is
-  // down, or the key was deleted).
+  // A host without a value shows a dash (down, or key deleted), or "no replica" if it never stores the key.
   const none = isKeeper ? '—' : words.map.noCopy;
   const held = money === null ? none : amount;
   const value = isDark ? words.map.wait : held;
@@ -302,7 +301,7 @@ function counter(words: Messages, { slice, openingStep, facts }: MapState): MapM
   return { host, have, of, text: words.map.gathered({ have, of }) };
 }
 
-/** Previews the partition sides, with their names and patterns, that would result from the cut being drawn. */
+/** The sides of the partition that would result if the links in `cut` were cut. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
   return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, pattern }) => ({
     name,

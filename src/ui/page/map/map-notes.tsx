@@ -42,8 +42,8 @@ export function LegendButton() {
 }
 
 /**
- * The N in the note "Map shows 1 of N keys": the number of keys checked for consistency. For multi-step payments or a
- * sum of writes, returns 1 to hide the note.
+ * The number of keys checked for consistency, for the note "Map shows 1 of N keys". Returns 1, which hides the note,
+ * for multi-step payments and summed values.
  */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);

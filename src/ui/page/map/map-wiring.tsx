@@ -36,8 +36,8 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * True if the map should show a chart of the adaptive policy's rule changes. Rules that only force a takeover or change
- * the voters do not need one, because the map already shows their effect.
+ * True if the adaptive policy needs a chart of which rule is active. Rules that force a takeover or change the voters
+ * need none, because the map already shows their effect.
  */
 const hasPolicyChart = ({ slice, scenario }: State): boolean =>
   slice.policyChanges !== undefined &&
@@ -62,7 +62,7 @@ function OpenWaitingRoom() {
 
 const WIDE_VIEWPORT = { width: 704, height: 624 };
 
-/** Selects the state that the map renders, which changes far less often than the store. */
+/** Selects only the state that the map needs, so that most store updates do not re-render the map. */
 function useMapState() {
   const steady = useMemo(() => stableMapSummary(), []);
   const betSettled = useScreen((all) => all.betSettled);
@@ -139,8 +139,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
         onView={(next) => screen.setState({ view: next })}
         wholeMap={words.map.wholeMap}
         seaName={words.map.sea}
-        // Changing `theme` makes the map reread its colours. It includes `room` because presenter view forces light
-        // colours.
+        // The map rereads its colours when this changes. Presenter view (`room`) forces light colours.
         theme={`${state.theme} ${room}`}
         reducedMotion={state.reducedMotion}
         canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}
@@ -203,7 +202,7 @@ function withFaults(
   };
 }
 
-/** Tooltip for the cut being drawn: the resulting sides ("South 2 | North 3"), or a link still joining them. */
+/** Tooltip shown while drawing a cut: the resulting sides ("South 2 | North 3"), or a link left to cut. */
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,

@@ -10,7 +10,7 @@ type Words = Messages['map']['replication'];
 const secondsOf = ({ time, entries }: ReplicationLag): string =>
   time === 0 && entries > 0 ? '<0.1' : (time / 1e6).toFixed(1);
 
-/** Range of the replication lag gauge, in µs. Logarithmic, so that both short lags and outages show. */
+/** Range of the replication lag gauge, in µs. Its log scale shows both short lags and long outages. */
 const GAUGE = { from: 200_000, to: 20_000_000 };
 
 function gaugeOf(now: ReplicationRole): { readonly lag?: number } {
@@ -58,10 +58,7 @@ const widest = (texts: readonly string[]): string =>
 const spoken = (lines: readonly string[]): string =>
   lines.map((line) => line && `, ${line}`).join('');
 
-/**
- * At most this many replica labels on the map show their full two-line status. If more have a status, all use the brief
- * form, so that the labels do not hide the map.
- */
+/** If more replica labels than this have a status, all show its brief form so as not to hide the map. */
 const MOST_IN_FULL = 4;
 
 export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
@@ -77,7 +74,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
-/** If a label shows both the replication lag and the value's age, drops the lag. A small map cannot fit both. */
+/** A small map cannot fit both the replication lag and the value's age in a label, so this drops the lag. */
 export function withOneAge(sign: SignModel): SignModel {
   const { status, age, leader } = sign;
   if (!status || age === undefined || leader) return sign;
@@ -87,7 +84,7 @@ export function withOneAge(sign: SignModel): SignModel {
   };
 }
 
-/** The roles that give the longest label text. Labels are sized to fit them, so that label width never changes. */
+/** The roles with the longest text. Map labels are sized to fit these, so that their width never changes. */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
   { role: 'follower', lag: null },
@@ -110,7 +107,7 @@ export function withReplication(
   const { lines, room } = short
     ? brief
     : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
-  // Insert the status into the accessible name at the point where it appears on screen: after the value and its note.
+  // In the accessible name, put the status after the value and its note, as on screen.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {

@@ -1,7 +1,4 @@
-/**
- * Adapts a host's map label to the host's service. The label may show a count of unfinished payments, an account's
- * owner, or a value from a service other than the displayed one.
- */
+/** Adapts a host's map label to the service it runs, e.g. to show unfinished payments or an account's owner. */
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
@@ -13,7 +10,7 @@ import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { ownerOf } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 
-/** Placeholder text that fixes the width of a replica's compact map label, whatever value the label shows. */
+/** Placeholder text that gives a replica's compact map label a constant width. */
 const ROOM = '0'.repeat(7);
 
 /** True if the displayed service coordinates multi-step transactions and `host` is cut off from all its replicas. */
@@ -48,7 +45,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // Never mark a service as stale if only other services call it, since its staleness is not measured.
+    // Staleness is not measured for a service that only other services call, so never mark one as stale.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -98,16 +95,14 @@ export function serviceChips(
   // For a sharded service, do not label the partition's sides: the labels would count only one shard's replicas.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
-    // For a service that coordinates payments, label the sides of a partition only if it splits that service's
-    // replicas.
+    // For a payment coordinator, label the partition's sides only if its replicas are on more than one side.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // Skip the "offline" label below if the scenario defines its own payment steps, which may not work offline.
+  // Keep the labels as they are if the scenario has custom payment steps, which may not work offline.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
-  // Card terminals that call this service still accept payments when cut off, so label their side of the partition
-  // "offline" rather than "refusing".
+  // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
     isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,

@@ -61,8 +61,7 @@ export function tapsOn(props: {
     onSign: (host) => {
       if (!free) return;
       reach();
-      // While the inspector or the faults panel is open, tapping a replica's value label selects that replica in the
-      // panel.
+      // If the inspector or the faults panel is open, select the tapped replica in it.
       if (panel === 'inspector') actions.inspect(host);
       if (panel === 'break') aimAt({ part: 'copy', host });
     },

@@ -102,8 +102,8 @@ export function SumNote() {
 }
 
 /**
- * Finds free spots on the map for text badges, host queues and background clients. The queues are placed after `first`
- * badges have been placed.
+ * Finds free spots on the map for text badges, host queues and background clients. `first` is the number of badges that
+ * get their spots before the queues do.
  */
 function usePlaces(
   { layout, taken }: TrafficProps,
@@ -127,8 +127,8 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Look for a free spot, relaxing the rules step by step: let the badge cover nodes, then the edges of client
-      // pins, then let it move further away.
+      // Look for a free spot. If there is none, allow overlap with nodes, then with the edges of client pins, then
+      // search further away.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [
@@ -198,8 +198,7 @@ export function MapTraffic(props: TrafficProps) {
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // If a payment timed out but is no longer pending, its client has learned the outcome by polling. Show it as
-    // answered.
+    // A timed-out payment that is no longer pending counts as answered: the client polled for its outcome.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

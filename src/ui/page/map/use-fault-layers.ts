@@ -22,7 +22,7 @@ const anyFault = ({
   messages !== undefined ||
   [fibres, hosts, moved].some((faults) => Object.keys(faults).length > 0);
 
-/** True if messages on the map can be tapped: the run is paused and a user-driven client is waiting for a reply. */
+/** True if messages on the map can be tapped: the run is paused and a user's request awaits its reply. */
 const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): boolean =>
   !playing && slice.phones.some(({ last }) => last?.outcome === null);
 
@@ -41,7 +41,7 @@ export function useFaultLayers(
   const [reached, setReached] = useState(0);
   const storm = useScreen((all) => all.storm);
   const free = state.openingStep === null;
-  // Read from the store, because the `state` argument is not refreshed on every reply and may be stale.
+  // Read from the store, because the `state` argument is not refreshed on every reply.
   const touchable = useApp(isTouchable);
   const wanted = reached > 0 || storm !== null || touchable || anyFault(state.slice.faults);
   const onMissing = useCallback(
@@ -50,7 +50,7 @@ export function useFaultLayers(
   );
   const kit = useFaultKit(free && wanted, reached, onMissing);
   useEffect(() => {
-    // Opening a panel or restarting the guided intro cancels placing a storm (a draggable area of message loss).
+    // Stop placing a storm (an area of message loss) when a panel opens or the guided intro restarts.
     if (storm !== null && (!free || state.panel !== null)) screen.setState({ storm: null });
   }, [free, state.panel, storm, screen]);
   const want = () => setReached((times) => times + 1);

@@ -8,14 +8,14 @@ import { fontScaleOf } from '../../map/use-viewport-size.ts';
 export interface MapSurroundings {
   readonly phone: boolean;
   /**
-   * A line connects each client's marker on the map to that client's panel. `y` is the panel's vertical centre in map
-   * pixels, where the line ends. Empty if the panels are not beside the map.
+   * The lines from each client's map marker to its panel. `y` is the panel's vertical centre, in map pixels. Empty
+   * unless the panels are beside the map.
    */
   readonly tethers: readonly { readonly client: string; readonly y: number }[];
   readonly reserved: readonly Rect[];
 }
 
-/** CSS selector for a simulated client's UI: a card in the guided intro, a row in free play. */
+/** CSS selector for a simulated client's panel in the guided intro, or its row in free play. */
 export const PHONES = '.phone, .phone-row';
 const OVERLAYS = '[data-map-overlay], .corner, .system-place';
 
@@ -64,13 +64,13 @@ export function useMapSurroundings(
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(area);
-    // Also observe the side column's elements. When one grows, the client cards move without firing a resize event.
+    // Observe the side column too: when its content grows, the client panels move without being resized.
     const watch = (): void => {
       for (const part of stage.querySelectorAll(`.side > *, ${PHONES}, ${OVERLAYS}`))
         observer.observe(part);
     };
     watch();
-    // Measure again whenever an element around the map is added or removed, or starts to show another client.
+    // Measure again when an element around the map is added or removed, or its `data-client` changes.
     const changes = new MutationObserver(() => {
       watch();
       measure();

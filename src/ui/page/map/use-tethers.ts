@@ -10,8 +10,8 @@ const clientOf = (target: EventTarget | null): string | null =>
     : null;
 
 /**
- * Chooses which clients get a line from their card to their map marker: those that are hovered, focused or awaiting a
- * reply. In the guided intro, or if there is only one client, all do.
+ * Chooses which clients get a line from their panel to their map marker: those hovered, focused or awaiting a reply. In
+ * the guided intro, or with only one client, all do.
  */
 export function useTethers(
   map: RefObject<HTMLElement | null>,

@@ -175,8 +175,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // Clicking the selected radio button fires no `change` event. Show its service and key again anyway,
-            // because a panel may have displayed another key in the meantime.
+            // Clicking the selected radio button fires no `change` event, but should still bring its key back on
+            // screen: a panel may have switched to another key.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

@@ -87,7 +87,7 @@ function ModeHeader() {
   );
 }
 
-/** Shows links beside the mode selector. With `brief`, only one link is shown, to save space. */
+/** Buttons beside the mode selector that open related panels. `brief` shows only one, to save space. */
 export function ModeLinks({ brief = false }: { readonly brief?: boolean }) {
   const { rule } = useMessages();
   const { openPanel } = useActions();

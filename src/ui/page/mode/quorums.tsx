@@ -6,7 +6,7 @@ import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useTuner } from '../../panels/tunable/use-tunable.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 
-/** Describes whether quorums overlap. Sloppy quorums and region-local levels may not, even if R + W > N. */
+/** Says whether quorums overlap. Even if R + W > N, sloppy or region-local quorums may miss each other. */
 function overlapOf(
   { tunable: messages }: Messages,
   { agreement, values }: Tunable,
@@ -35,7 +35,7 @@ export function Quorums() {
   const { tunable: messages } = words;
   const { agreement, values, levels } = tuner.tunable;
   const { kept: replication, copies } = agreement;
-  // If the replication factor is per region, N changes in steps of one replica per region.
+  // With a per-region replication factor, N changes in multiples of the number of regions.
   const step = copies.length / replication.count;
   const { grade, text } = overlapOf(words, tuner.tunable, hasBug);
   return (

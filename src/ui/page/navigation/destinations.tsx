@@ -44,7 +44,7 @@ export function Destinations() {
           {text[page]}
         </NavigationLink>
       ))}
-      {/* This conditional link comes last, so that the other links do not move. */}
+      {/* This link is not always shown, so it comes last to keep the others from shifting. */}
       {!onMap && (
         <NavigationLink to={PLAYGROUNDS.india} current={false} go={() => openPlayground('india')}>
           {text.india}

@@ -4,10 +4,7 @@ import type { PagePanel } from '../../../store/state/destinations.ts';
 import type { State } from '../../../store/state/state.ts';
 import { useApp, useScreen, useMessages } from '../../base/context.ts';
 
-/**
- * The current full-page panel, such as Learn, or null. If a smaller panel is open on top, the URL says which page is
- * below.
- */
+/** The open full-page panel, such as Learn, even if a smaller panel is on top of it. Null if none. */
 function pageOf({ panel }: State): PagePanel | null {
   if (panel === null) return null;
   return isPage(panel) ? panel : pageIn(location.search);

@@ -89,7 +89,7 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // To keep all items, re-add an existing one: any write merges the conflicting versions.
+          // Any write merges the conflicting versions, so re-adding an existing item keeps all their items.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >
@@ -99,7 +99,7 @@ function Versions(props: {
   );
 }
 
-/** Moves the focus to the popover before the pressed button is removed, for keyboard users. */
+/** Call before removing the pressed button, so that keyboard focus stays in the popover. */
 const focusPopover = (button: HTMLElement): void =>
   button.closest<HTMLElement>('[popover]')?.focus();
 
@@ -134,7 +134,7 @@ function Lines({ client }: { readonly client: string }) {
   return <p className="own-acts-text">{text || OWN_ACTS[language].text.nothing}</p>;
 }
 
-/** The last request's outcome, repeated here because the popover may cover the client's card. */
+/** The last request's outcome, repeated here because the popover may cover the client's panel. */
 function LastOutcome({ client }: { readonly client: string }) {
   const words = useMessages();
   const phone = usePhone(client);

@@ -30,7 +30,7 @@ export function usePhone(phone: PhoneState) {
   const [place, seconds] = useApp(
     useShallow((state) => [
       whereIs(words, state, phone.client).place,
-      // Round to whole seconds, so that the client's card re-renders once a second and not on every frame.
+      // Round to whole seconds, so that the client's panel re-renders once a second, not on every frame.
       Math.floor((state.playhead - (phone.asOf ?? phone.toldAt ?? 0)) / 1_000_000),
     ]),
   );
@@ -85,7 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An `aria-label` must contain the button's visible text. Where that is not guaranteed, use `title` instead.
+      // Use `title` if the label may lack the button's visible text, which an `aria-label` must contain.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))

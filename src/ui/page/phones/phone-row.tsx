@@ -16,7 +16,7 @@ import type { PhoneProps } from './phone-parts.tsx';
  */
 const MIN_STALENESS_SHOWN = 1_000_000;
 
-/** The row for a client of a multi-step payment. A narrow screen shows only the `followed` (selected) client. */
+/** The row of a client that makes multi-step payments. A narrow screen shows only the `followed` client. */
 export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
   const { name, place, label } = usePhone(phone);
   const { client } = phone;
@@ -109,8 +109,8 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
 }
 
 /**
- * Shows the client's name. It becomes a dropdown of clients if they do not all fit on screen. With `follows`, picking a
- * client also shows the progress of that client's payment.
+ * The client's name, or a dropdown of clients if not all fit on screen. If `follows` is set, picking a client also
+ * shows its payment's progress.
  */
 export function Owner(props: {
   readonly client: string;

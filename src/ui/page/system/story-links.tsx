@@ -4,8 +4,8 @@ import { storyTime } from '../../base/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /**
- * True if the scenario has scripted events that the user can turn off. Events that are already off are missing from
- * `scenario`, so the original scenario is checked too.
+ * True if the scenario has scripted events that the user can turn off. Also checks the original scenario, because the
+ * resolved one omits events that are turned off.
  */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;

@@ -22,8 +22,7 @@ export function StoryCard() {
   const isRoom = useScreen(({ room }) => room);
   const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  // The links must keep their parent and key when the rest of the card loads. A remount would lose the focus or a
-  // click.
+  // Keep the same parent and key once the case study loads: a remount would lose the focus or a click.
   const links = <StoryLinks key="links" />;
   if (!says || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;
@@ -40,7 +39,7 @@ export function StoryCard() {
         <span className="only-phone">{says.tries}</span>
         <ToolIcon kind="down" />
       </button>
-      {/* Hide the demo controls and caption in presenter view, which has its own shortcut and caption for demos. */}
+      {/* Presenter view has its own shortcut and caption for demos, so hide these there. */}
       {!isRoom && tries.length > 0 && (
         <>
           <CurrentTry key={id} says={says} tries={tries} />

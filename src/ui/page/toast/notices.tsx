@@ -25,8 +25,8 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
 ]);
 
 /**
- * True if the notice may close by itself. Notices with an action button stay open, except those that offer Undo,
- * because the bottom bar has an Undo button too.
+ * True if the notice may close by itself. One with an action button stays open, unless the action is Undo, which the
+ * bottom bar also offers.
  */
 const canAutoDismiss = ({ action, key }: Notice): boolean =>
   (action === undefined || action === 'undo') && !PERSISTENT.has(key);

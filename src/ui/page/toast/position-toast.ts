@@ -47,7 +47,7 @@ export function positionToast(toast: HTMLElement): void {
   toast.style.translate = '';
   // On a phone the toast need not avoid map labels, because it sits over the caption.
   if (!matchMedia(BREAKPOINTS.wide).matches) {
-    // Keep the toast below a lesson's caption and below the share link's banner, whose button it would cover.
+    // Keep the toast from covering a lesson's caption or the button in the share link's banner.
     const above = [...document.querySelectorAll('.lent, .lesson-said')];
     const minTop = Math.max(0, ...above.map((one) => one.getBoundingClientRect().bottom));
     const { top } = toast.getBoundingClientRect();

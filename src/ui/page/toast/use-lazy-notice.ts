@@ -18,7 +18,7 @@ type LazyText = string | null | undefined;
 export function useLazyNotice(notice: Notice | null): LazyText {
   const interventionText = useInterventionNotice(notice);
   const ofOpened = useOpened(notice);
-  // The `locked` notice ("this shared run is read-only") reuses text that the shared-run banner has already loaded.
+  // The "this shared run is read-only" notice reuses text already loaded for the shared-run banner.
   const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
   const words = useMessages();
   // In a side-by-side comparison, the `busy` notice lists the runs in which the client is still waiting.

@@ -6,7 +6,7 @@ import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';
 import { LANGUAGE_CHOICES } from '../../../i18n/load.ts';
 
-/** Applies the user's language choice and Skip press from the prerendered HTML in `place`, now and on every change. */
+/** Makes the prerendered language and Skip controls work, including presses made before the script loaded. */
 export function applyEarlyPresses(
   place: HTMLElement,
   actions: Pick<Actions, 'setLanguage' | 'skipOpening'>,

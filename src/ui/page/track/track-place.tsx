@@ -10,8 +10,8 @@ async function load(language: Language) {
 }
 
 /**
- * Lazy-loads and renders one part of the UI for a case study in which a client travels along a route. `part` is the
- * route's close-up, the clients' screens, or a `MapLayout` on which to draw markers.
+ * Lazy-loads the UI for a client that travels along a route. `part` selects what to render: the route's close-up, the
+ * clients' screens, or markers on a `MapLayout`.
  */
 export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;

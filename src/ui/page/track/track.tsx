@@ -1,6 +1,6 @@
 /**
- * Tracks a moving client, such as a delivery rider. Shows map markers, a close-up of the route, and cards for the rider
- * and the client who is watching.
+ * The view that tracks a moving client, such as a delivery rider: map markers, a close-up of the route, and a card each
+ * for the rider and the watching client.
  */
 import type { CSSProperties, ReactNode } from 'react';
 import type { TrackSettings } from '../../../engine/internal.ts';
@@ -60,7 +60,7 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
 }
 
-/** How many seconds of travel the route's close-up shows. Older positions are drawn at the close-up's edge. */
+/** The seconds of recent travel shown in the zoomed view of the route. Older positions go at its edge. */
 const SECONDS_SHOWN = 60;
 /** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;

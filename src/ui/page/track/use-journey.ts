@@ -10,8 +10,8 @@ export interface Journey {
   readonly key: string;
   readonly at: number;
   /**
-   * The moving client's position as another client sees it: the last one read (`at`) and the furthest ever read. Null
-   * before the first read, or if the last read failed.
+   * The tracked client's position as its watcher last read it (`at`), and the furthest ever read. Null before the first
+   * read, or if the last read failed.
    */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;

@@ -11,8 +11,8 @@ interface Step {
   /** The step's column in the diagram, from 1. A call that compensates or commits an earlier step shares its column. */
   readonly column: number;
   /**
-   * `undo` compensates an earlier call, and `settle` commits one. `followed` is a call that is later compensated or
-   * committed. `step` is any other call.
+   * `undo` compensates an earlier call, and `settle` commits one. That earlier call has the role `followed`. All other
+   * calls are `step`.
    */
   readonly role: 'step' | 'followed' | 'undo' | 'settle';
   /** The call's status icon. Absent if the call has not been made yet. */
@@ -54,7 +54,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // When future steps (`plan`) are drawn too, the boxes are narrow and have room only for the attempt count.
+      // When future steps are drawn too (`plan`), each box is narrow, so show only the attempt count.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

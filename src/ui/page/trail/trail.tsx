@@ -12,8 +12,8 @@ import { longestFlowIn, planOf, trailSteps } from './steps.ts';
 import './trail.css';
 
 /**
- * A payment with at least this many steps is long. Its progress strip then also shows upcoming steps, and gets its own
- * row on a narrow screen.
+ * If a payment has at least this many steps, its progress strip also shows upcoming steps and gets its own row on a
+ * narrow screen.
  */
 const LONG_FLOW = 3;
 
@@ -32,8 +32,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen has room for either the payment's service calls or the background load. Show the load until the
-  // payment makes its first call.
+  // A narrow screen fits either the payment's calls or the background load. Show the load until a call is made.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (
@@ -102,7 +101,7 @@ function Steps(props: {
   );
 }
 
-/** A load bar is full at this count, or at the highest count shown if that is larger. */
+/** The minimum full-scale value of the load bars. The scale grows to fit a larger count. */
 const LEAST_SCALE = 100;
 
 function Load({ speech: { says } }: { readonly speech: FlowWords }) {

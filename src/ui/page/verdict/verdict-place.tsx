@@ -9,10 +9,10 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // Truthy when the box is needed. The value changes at each intro step, which retries a failed load.
+  // Truthy when the verdict box is needed. It changes at each intro step, so that a failed load is retried.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
-  // On a load failure only show a notice; any open panel is unaffected and stays open.
+  // If loading fails, show a notice but leave any open panel open.
   const reportLoadFailure = useCallback(
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],

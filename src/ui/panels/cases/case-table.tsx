@@ -13,7 +13,7 @@ const FEW = 4;
 
 interface Printing {
   readonly says: ControlMessages['cases'];
-  /** Formats the amount of a case (one occurrence that a metric counts). Null if the cases have no amounts. */
+  /** Formats the amount in a row. Null if the rows have no amounts. */
   readonly format: ((amount: number) => string) | null;
 }
 

@@ -15,7 +15,7 @@ import { formatReading, useCases, useReadings, useSystemText } from '../../base/
 import { CaseTable } from './case-table.tsx';
 import './cases.css';
 
-/** True for the reconciliation metric (the total amount of all discrepancies), which the panel shows by default. */
+/** True for the metric that totals all reconciliation discrepancies. The panel shows it by default. */
 const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading !== undefined &&
   'measure' in reading &&

@@ -3,7 +3,7 @@ import { SECOND } from '../../../engine/internal.ts';
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 
 const COLUMNS_MAX = 60;
-/** Minimum columns drawn, so that a new run is not one wide column. */
+/** The minimum column count, so that a run that has just started is not drawn as one wide column. */
 const COLUMNS_MIN = 8;
 
 export interface Columns {

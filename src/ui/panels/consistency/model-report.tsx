@@ -1,6 +1,6 @@
 /**
- * Lists the result for each consistency model, grouped by how available a system that provides the model can be during
- * a partition. The strongest models come first.
+ * Lists each consistency model's result, strongest first, grouped by the availability that the model allows during a
+ * partition.
  */
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 import { CONSISTENCY_MODELS, UNDER_CUT } from '../../../engine/index.ts';

@@ -1,4 +1,4 @@
-/** Chooses the status shown for a consistency model: `vacuous` instead of `held` if no operation put it to the test. */
+/** Picks a consistency model's status. A model that no operation tested is `vacuous` rather than `held`. */
 import type { ExplainedModelResult } from '../../../store/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 

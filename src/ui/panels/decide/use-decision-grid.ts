@@ -44,7 +44,7 @@ export function usePausedRun(): void {
   }, [app]);
 }
 
-/** Simulates the results grid for the form's inputs while the component is mounted. */
+/** While mounted, runs the simulations that fill the results grid for the form's current inputs. */
 export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
   const file = useSettledFile(typed);
   const resolved = useMemo(() => resolveDecision(file), [file]);

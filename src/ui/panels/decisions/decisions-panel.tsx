@@ -75,10 +75,7 @@ export function DecisionsPanel() {
   );
 }
 
-/**
- * Returns a function that describes what the case study's operator could see just before each scripted decision, using
- * the metrics of that moment.
- */
+/** Returns a function that describes the metrics that the operator saw just before a scripted decision. */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system } = useShell();
   const run = useApp((state) => state.run);

@@ -276,7 +276,7 @@ export function PicksField(props: {
   );
 }
 
-/** Toggles `value` in the selection. An added value is inserted according to the order of the options. */
+/** Toggles `value` in the selection, keeping the selection in the order of `options`. */
 function picked(
   { options, chosen }: { readonly options: readonly Option[]; readonly chosen: readonly string[] },
   value: string,

@@ -38,7 +38,7 @@ function leftCut({ timeline }: Scenario): string[] {
 }
 
 /**
- * The hosts that run `service` under every settings preset, and so are always valid targets. If there are none, returns
+ * The hosts that run `service` in every settings preset, so that an intervention on them is always valid. Falls back to
  * all of the service's hosts.
  */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {

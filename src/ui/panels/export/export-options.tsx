@@ -63,7 +63,7 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
     }));
     return new Blob([csvOf(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
   };
-  // A run file holds only one run, so a side-by-side comparison is saved as several files.
+  // Each compared run is saved to its own file, because a run file holds only one run.
   const run = async (): Promise<Blob | readonly Blob[]> => {
     const files = states().map(
       (state) => new Blob([runFileText(state.run, state.playhead)], { type: 'application/json' }),

@@ -59,10 +59,7 @@ const said = (broken: string | null): readonly TextBlock[] =>
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/**
- * The exported image's caption. It is built as if the run were read-only, so that it does not ask the reader to click
- * anything.
- */
+/** The exported image's caption: the read-only variant, which never asks the reader to click anything. */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 

@@ -35,8 +35,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * Returns the intervention that toggles the fault `press` on `pairs`: it lifts the fault if all of them have it, and
- * otherwise applies it. `on` lists the pairs that have the fault now.
+ * The intervention that toggles a fault (`press`) on `pairs`: it lifts the fault if every pair has it, and otherwise
+ * applies it. `on` lists the pairs that have it now.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

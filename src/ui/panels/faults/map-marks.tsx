@@ -69,8 +69,8 @@ const RECEIVER_OFFSET = 240;
 type Pair = readonly [from: string, to: string];
 
 /**
- * Keeps the map readable during a one-way partition: marks only the few links that the partition crosses, instead of
- * every blocked pair of hosts.
+ * Marks a one-way partition only on the links that it crosses, since marking every blocked pair of hosts would clutter
+ * the map.
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
@@ -196,8 +196,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a replica's faults, except crash and pause. Map badges (`plates`) do not mention messages blocked to only
- * some peers, because icons already show that.
+ * Describes a replica's faults, except crash and pause. Map badges (`plates`) omit traffic that is blocked to only some
+ * peers, because icons already show it.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

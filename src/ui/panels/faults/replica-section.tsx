@@ -13,7 +13,7 @@ import type { FaultPanelContext, HostNow } from './use-fault-panel-context.ts';
 const MILLI = 1000;
 /** Preset clock offsets: none, typical drift without NTP, one bad NTP reply (either sign), and a minute off. */
 const OFFSETS = [0, 250 * MILLI, 2 * SECOND, -2 * SECOND, 60 * SECOND] as const;
-/** Extra fsync latency: none, and a slow, a stalling and a failing disk. */
+/** Extra fsync latency presets: a healthy, a slow, a stalling and a failing disk. */
 const SYNCS = [0, 20 * MILLI, 200 * MILLI, SECOND] as const;
 
 export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
@@ -89,7 +89,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
   );
 }
 
-/** Leadership controls for one of this host's leader-based services, preferably the service being viewed. */
+/** Leadership controls for a leader-based service on this host. Prefers the service being viewed. */
 function Leadership({
   breaking,
   now,

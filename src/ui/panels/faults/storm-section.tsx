@@ -33,7 +33,7 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
           onClick={() => {
             actions.openPanel(null);
             actions.dismissNotice();
-            // Wait a frame, so that the closing panel restores the keyboard focus before the storm tool takes it.
+            // Wait a frame, or the closing panel would take the keyboard focus back from the storm tool.
             requestAnimationFrame(() => screen.setState({ storm: lasts }));
           }}
         >

@@ -21,7 +21,7 @@ export function EventsPanel({ inside }: InternalsPanelProps) {
   const { openPanel } = useActions();
   const { app } = useShell();
   const show = (view: (typeof VIEWS)[number]) => {
-    // Make the space-time diagram forget what it was last focused on, so that it opens at the current playback time.
+    // Make the space-time diagram follow the playhead again, in case it was last showing a violation.
     if (view === 'space-time') focusDiagramOn(app, null);
     openPanel(view);
   };

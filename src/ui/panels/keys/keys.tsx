@@ -29,7 +29,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Insert the panel shortcuts before the A key's row, except the Keys panel's own, which goes before Escape's row.
+    // List the shortcuts that open panels before the "A" row, but this panel's own before the "Escape" row.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

@@ -11,8 +11,8 @@ import '../charts/charts.css';
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
 /**
- * The shared chart code divides times by a million (µs to s) for its axis labels. Multiplying by this cancels that out,
- * so this chart's labels show milliseconds.
+ * Scales milliseconds so that the axis labels show them unchanged. The shared chart code divides times by a million (µs
+ * to s).
  */
 const ONE = 1_000_000;
 

@@ -43,8 +43,8 @@ export function subjectText(
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
 /**
- * How many decimals to show for a measurement: as many as the published value (`printed`) for milliseconds, and one
- * more for a percentage. `printed` holds a percentage as a fraction.
+ * Decimals to show for a measurement: as many as the published value has, plus one for a percentage. `printed` is the
+ * published value (a fraction, for a percentage).
  */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;

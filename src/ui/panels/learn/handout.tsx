@@ -36,7 +36,7 @@ function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   return [...stops, ...others].filter((stop) => stepAt(stop).exercise).slice(0, TASKS);
 }
 
-/** Renders the handout, and prints it each time the `asked` prop is a new object. */
+/** Renders the handout and prints it. Passing a new `asked` object prints it again. */
 export function Handout(
   props: LessonTextProps & {
     readonly talk: number;

@@ -60,7 +60,7 @@ export function MakerTask(props: LessonMakerProps) {
   const { maker: messages } = context.says;
   const { task } = draft;
   const names = subjectsOf(material, 0);
-  // An exercise's default goal: the metric `reading` must equal its value in the lesson author's own run.
+  // By default, the learner must get the same value of the metric `reading` as the lesson's author did.
   const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">

@@ -34,8 +34,8 @@ export function CrowdPanel() {
 type CrowdText = CityMessages['crowd'];
 
 /**
- * The number that the user set at `path`, if any. It comes from the run's settings, because the scenario is out of date
- * until the run has been replayed.
+ * The number that the user set at `path`, if any. Reads the run's settings, because the scenario is stale until the run
+ * is replayed.
  */
 function chosen({ settings }: Run, path: string): number | undefined {
   const value = settings.findLast((setting) => setting.path === path)?.value;

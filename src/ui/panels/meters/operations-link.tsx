@@ -10,7 +10,7 @@ export function OperationsLink({
   children,
   otherwise = null,
 }: {
-  /** `n` is the number of operations that the link lists. `ids` returns their ids, and is called only on a click. */
+  /** The number of operations behind this button. `ids` computes their ids, only when it is clicked. */
   readonly n: number;
   readonly ids: () => readonly number[];
   readonly children: ReactNode;

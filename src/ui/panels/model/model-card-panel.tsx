@@ -104,7 +104,7 @@ function medianLatency(operations: readonly OperationRecord[]): number | null {
   return times[Math.floor((times.length - 1) / 2)] ?? null;
 }
 
-/** One table row per modelled delay, with its source. The last two are measured in the current run. */
+/** Table rows for each modelled delay and its source, then the run's median read and write latencies. */
 function delayRows(
   { modelCard: words }: InsideMessages,
   card: ModelCard,

@@ -20,7 +20,7 @@ export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
   const opening = useApp((state) => state.openingStep !== null);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = isAsShipped(run);
-  // Hide this section for blockchain protocols, which have no real system's defaults to compare with.
+  // Hide this section for blockchain protocols, as there are no real-world defaults to compare them with.
   if (!on && beside.every(({ ours }) => agreesOnBlocks(ours.model.mode))) return null;
   return (
     <section className="originals">

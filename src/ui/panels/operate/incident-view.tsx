@@ -40,8 +40,8 @@ export function IncidentView(props: ViewProps) {
   if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { run, incident } = live;
   const { advice: says } = w.says;
-  // The advice comes from rerunning the incident with other settings. Ignore reruns that were made for another run or
-  // that go past the time shown.
+  // Advice comes from rerunning the incident with other settings. Ignore the reruns if they belong to another run or
+  // end after the time shown.
   const reruns =
     state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
   const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;

@@ -55,7 +55,7 @@ export function OperationTable({
 }: {
   readonly operations: readonly OperationRecord[];
   readonly roles?: ReadonlyMap<number, OperationProofRole>;
-  /** Operation id -> the label by which the adjacent text refers to it. */
+  /** Maps operation ids to the labels that the text beside the table uses for them. */
   readonly names?: ReadonlyMap<number, string>;
 }) {
   const words = useMessages();
@@ -180,7 +180,7 @@ export function whyText(
   }
 }
 
-/** Describes a timeout. Only a write that may have taken effect is described as uncertain. */
+/** Describes a timeout. It mentions an unknown outcome only for a write that may have taken effect. */
 function timedOutText(why: ProofMessages['why'], one: OperationRecord): string {
   const after = one.finishedAt - one.invokedAt;
   if (one.op.f === 'read') return why.noAnswer({ after });

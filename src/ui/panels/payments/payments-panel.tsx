@@ -13,7 +13,7 @@ import { callName, checksText, effectOf, ticketOf, trailName } from '../../text/
 import type { FlowWords } from '../../text/flow-text.ts';
 import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 
-/** Infers a multi-step payment's strategy for handling timeouts by looking at the calls in its definition. */
+/** Infers how a multi-step payment handles timeouts, from the service calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
   // If the scenario defines its own state machine (`flow`) for payments, its timeout handling is unknown.
   const { keys = {} } = scenario.services[operation.service]!;

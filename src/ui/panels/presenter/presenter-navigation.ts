@@ -1,6 +1,6 @@
 /**
- * Handles the Next key in presenter view. It steps through the guided intro, then through the run's events. After that,
- * each step of the demo takes two presses: one to announce it and one to perform it.
+ * Handles the Next key in presenter view: steps through the guided intro, the run's events, then the demo. A demo step
+ * takes two presses, one to announce it and one to perform it.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/fault-status.ts';
@@ -19,7 +19,7 @@ type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 interface PresenterState {
   /** The current case study, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
-  /** True if the next demo step has been announced and a key press will perform it. */
+  /** True once the presenter view has announced the next demo step. Another key press performs it. */
   readonly offered: boolean;
   /** The demo steps already performed, so that a step that had no effect is not offered again. */
   readonly shown: readonly string[];
@@ -52,7 +52,7 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
-  // `took` holds the previous mode's latency. If the current latency equals it, the new mode has not been measured yet.
+  // If the latency still equals the previous mode's (`took`), the new mode has not been measured yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -141,7 +141,7 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // If an undo or restart has removed interventions, offer all demo steps again, unless a demo is playing.
+    // After an undo or restart, mark all demo steps as not yet shown, unless a demo is playing.
     const isShown = screen.getState().showing?.over === false;
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       presenterStore.setState({ shown: [] });

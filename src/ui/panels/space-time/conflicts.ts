@@ -7,7 +7,7 @@ import { cutBetween } from './marks.ts';
 import type { DiagramLayout } from './marks.ts';
 
 export interface DiagramConflict {
-  /** A conflicting pair: first an operation, then a later one whose reply failed to reflect it. */
+  /** Two conflicting operations: the second one's reply failed to reflect the first. */
   readonly pair: readonly [OperationRecord, OperationRecord];
   readonly untold: Undelivered | null;
 }
@@ -19,7 +19,7 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** When to draw the failed delivery: no later than the write's completion, and no later than the stale read's reply. */
+  /** The message's time on the diagram: no later than the write's completion or the stale read's reply. */
   readonly at: Micros;
 }
 

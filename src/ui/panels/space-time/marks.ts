@@ -55,7 +55,7 @@ export interface DiagramSize {
   readonly letter: number;
 }
 
-/** Width reserved to the right of the diagram for each pair of conflicting replies, in em. */
+/** Width in em, at the diagram's right edge, for each line that joins two conflicting replies. */
 export const CONFLICT_GUTTER = 0.6;
 
 /** Maximum fraction of the width used by the row names. */
@@ -124,8 +124,8 @@ export function layoutDiagram(
 }
 
 /**
- * Returns the y coordinate at which a dropped message from `from` to `to` first meets a partition's line in the
- * diagram. Returns null if no partition is drawn between them at time `at`.
+ * The y coordinate at which a dropped message first crosses a partition boundary in the diagram, or null if no boundary
+ * lies between `from` and `to` at time `at`.
  */
 export function cutBetween(
   { lines, partings }: LifelineLayout,

@@ -44,7 +44,7 @@ function placeLabels({ picture, tongue: context }: DiagramLayerProps): readonly 
   const { operations, letter, scale } = picture;
   const found: PlacedLabel[] = [];
   const wide = (form: string): number => textWidth(form, 0.95 * letter) + MARK * letter;
-  /** For each row, keyed by y: the x at which the next operation's label begins. */
+  /** For each row (keyed by y), the left edge of the labels so far. Labels are placed right to left. */
   const edges = new Map<number, number>();
   operations.toReversed().forEach(({ record, x1, y, open }, i) => {
     const seen = open ? { ...record, outcome: null } : record;

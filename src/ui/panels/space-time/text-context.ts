@@ -33,7 +33,7 @@ export type OperationsById = ReadonlyMap<number, OperationRecord>;
 export const byId = (operations: readonly OperationRecord[]): OperationsById =>
   new Map(operations.map((record) => [record.id, record]));
 
-/** Names the operation `id`, or the version that it wrote. An id not in `operations` gets a generic name. */
+/** The display name of operation `id`, also used for the version it wrote. Unknown ids get a generic name. */
 export function operationNameById(
   context: DiagramTextContext,
   operations: OperationsById,

@@ -6,8 +6,8 @@ import type { State } from '../../../store/state/state.ts';
 type Steps = Try['steps'];
 
 /**
- * Returns the index of the demo step whose caption to show. It moves past `shown` (-1 for none) only once a later
- * captioned step in `done` has taken effect.
+ * Returns the index of the last captioned step in `done` that has taken effect. Never goes back before `shown`, the
+ * step whose caption is on screen (-1 for none).
  */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);
@@ -16,7 +16,7 @@ export function captionStep(done: Steps, shown: number, state: State): number {
     : shown;
 }
 
-/** True once the last demo step in `steps` has taken effect: its fault or repair was applied, or its request finished. */
+/** True once the last of `steps` has taken effect: its fault or repair is applied, or its request is done. */
 function hasHadEffect(steps: Steps, { slice, scenario }: State): boolean {
   const last = steps.at(-1)!.action;
   if (last?.kind === 'repair') return !anyBroken(slice);

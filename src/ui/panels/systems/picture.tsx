@@ -89,7 +89,7 @@ interface Board {
 const HIGH = 42;
 
 /**
- * The initial value shown in a case study's thumbnail. For multi-step payments, that is the count of unfinished ones:
+ * The initial value in a case study's thumbnail. For multi-step payments, it is the number in progress, which starts at
  * 0.
  */
 function initialValue(scenario: Scenario): number | null {

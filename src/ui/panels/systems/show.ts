@@ -150,7 +150,7 @@ function forgetLater({ app, screen }: Led): void {
  */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Also restart if the user has played past the demo's end, to avoid a "viewing the past" notice.
+  // Also restart if the user has played past the demo's end. Otherwise a "viewing the past" notice would appear.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
@@ -194,7 +194,7 @@ function closeComparison({ store, actions }: App, steps: Try['steps']): void {
 }
 
 /**
- * Shows the current run beside the same run under `strategy`, a named preset of settings. Waits for the demo's queued
+ * Compares the current run side by side with the same run under the settings preset `strategy`. Waits for queued
  * actions, so that both runs include them.
  */
 function compareWith({ store, actions }: App, strategy: string): void {

@@ -22,8 +22,8 @@ interface Props {
 }
 
 /**
- * Returns the name of the strategy that a case study starts with, or of its mode if there is no strategy. The mode
- * alone could mislead: for example, asynchronous replication is simulated on top of Raft.
+ * The name of the design option that a case study starts with, or else of its mode. The mode alone could mislead:
+ * asynchronous replication, for example, runs on top of Raft.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;

@@ -10,8 +10,8 @@ export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
 
 /**
- * The closing text for the demo `tried`, or for the current run if none is given. Null until the metrics that it quotes
- * are measured.
+ * The closing text of a scripted demo (`tried`), or else of the current run. Null until the metrics that the text
+ * quotes are measured.
  */
 export function useEnding(tried?: Try, wanted = true): string | null {
   const { system } = useShell();

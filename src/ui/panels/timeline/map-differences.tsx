@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** While paused, a branch comparison is shown only if it was computed for a time this close to the playhead. */
+/** While paused, hide a comparison of branches unless it was computed within this time of the playhead. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({

@@ -20,7 +20,7 @@ function forkIn(now: State, before: State): Fork | null {
   const left = now.branches.at(-1);
   if (!left || now.branches.length <= before.branches.length) return null;
   const at = divergenceTime(now.run, left.run);
-  // Report only forks caused by an intervention. Undo, a mode change and a new run show their own notices.
+  // Report only branches created by an intervention. Undo, mode changes and new runs have their own notices.
   const intervened = now.run.interventions.at(-1)?.at === now.playhead;
   if (!intervened || at <= 0 || left.shownUntil <= at + 1) return null;
   return { at, missing: runDifference(now.run, left.run).there };
@@ -32,7 +32,7 @@ export function useForks(context: TimelineTextContext): void {
     () =>
       app.store.subscribe((now, before) => {
         const fork = forkIn(now, before);
-        // Show no notice if a scripted demo branched the run: the user did not cause that, and undo reverts it.
+        // Skip the notice while a scripted demo is playing: the demo branched the run, not the user.
         if (fork === null || screen.getState().showing?.over === false) return;
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });

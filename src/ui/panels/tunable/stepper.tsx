@@ -13,7 +13,7 @@ export function Stepper(props: {
   const text = useTunableWords();
   // The text being typed, which may not be a valid number yet. `value` is the committed value.
   const [typed, setTyped] = useState<string | null>(null);
-  // Clicks can arrive faster than renders, so each step starts from the last value reported.
+  // Clicks can arrive faster than renders, so step from the last value passed to `onChange`.
   const latest = useRef(value);
   useEffect(() => {
     latest.current = value;

@@ -28,10 +28,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/**
- * Names a side of a partition. If its hosts differ in which requests they can serve, names only the group of hosts
- * `part`.
- */
+/** Names a side of a partition. If the side's hosts differ in what they can serve, names only the hosts in `part`. */
 function sideName(
   words: Messages,
   text: TunableMessages,

@@ -90,8 +90,7 @@ function CounterexampleLink({ shares }: { readonly shares: boolean }) {
   const follow = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    // If the counterexample is already open, add no browser history entry, so that Back still leads to the previous
-    // run.
+    // If the counterexample is already open, add no history entry, so Back still leads to the previous run.
     if (!here) pushRunEntry(`#${HALF_DONE_WRITE}`);
     actions.openPanel(null);
     actions.openLink(HALF_DONE_WRITE, text.watch);

@@ -1,6 +1,6 @@
 /**
- * Selects the controls whose clicks are tracked. A clicked control keeps the focus, and Space must not activate it
- * again (and, say, repeat a payment).
+ * Controls whose clicks are tracked, so that Space does not activate a control that has the focus only because it was
+ * clicked (which could repeat a payment).
  */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */

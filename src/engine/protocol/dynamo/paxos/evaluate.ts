@@ -13,10 +13,7 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/**
- * True if the client has made a newer write than operation `id`. The result of `id` is then gone, because `results`
- * keeps only each client's latest.
- */
+/** True if the result of operation `id` has been replaced by that of a newer write by the same client. */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 

@@ -189,7 +189,7 @@ function onChosen(
   commit(step, proposer, proposal);
 }
 
-/** Paxos's commit round: all of the key's live replicas store the chosen version, but only acceptors' replies count. */
+/** Sends the chosen version to all live replicas of the key. Only the acceptors' acknowledgements count. */
 function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal): void {
   const request = { kind: 'paxos-commit', ...headerOf(proposer), proposal } as const;
   const { owners } = walkOf(step.state.ring, request.key);

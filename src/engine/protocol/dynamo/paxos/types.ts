@@ -114,7 +114,7 @@ export interface Delivery {
 
 export interface PaxosState {
   readonly acceptors: Map<Key, Acceptor>;
-  /** The highest ballot per key that this replica has used or seen in a rejection. Ballots it used are persisted. */
+  /** For each key, the highest ballot used here or seen in a rejection. Only those used here are persisted. */
   readonly highest: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;
   readonly deliveries: Map<VersionId, Delivery>;

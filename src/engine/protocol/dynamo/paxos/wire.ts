@@ -26,10 +26,7 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
   return version ? [version] : [];
 }
 
-/**
- * True if the receiver stores the version in this message. It stores a commit, including a missed commit that is
- * piggybacked on a read, but never a proposal.
- */
+/** True if the receiver stores the version in this message: a commit, sent alone or piggybacked on a read. */
 export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';
 

@@ -1,4 +1,4 @@
-/** Texts that the `upi-evening` case study uses too. */
+/** Texts shared with the `upi-evening` case study. */
 export const shared = {
   choices: 'If a bank times out',
   'choice.default': 'Retry',

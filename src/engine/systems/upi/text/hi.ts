@@ -1,4 +1,4 @@
-/** Texts that the `upi-evening` case study uses too. */
+/** Text shared with the `upi-evening` case study. */
 export const shared = {
   choices: 'अगर बैंक timeout हो',
   'choice.default': 'Retry',
